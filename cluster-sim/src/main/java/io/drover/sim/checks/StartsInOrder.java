@@ -40,7 +40,9 @@ final class StartsInOrder extends Invariant {
                     && !(change.before() instanceof VmRecord before && before.phase() instanceof Phase.Assigned)) {
                 check(vm, "is given a host");
             }
-            if (change.after() instanceof VmRecord vm && !isDue(vm)) {
+            if (change.after() == null && change.before() instanceof VmRecord removed) {
+                dueSince.remove(removed.id());
+            } else if (change.after() instanceof VmRecord vm && !isDue(vm)) {
                 dueSince.remove(vm.id());
             } else if (change.after() instanceof VmRecord vm
                     && executions.hosts(vm.id()).isEmpty()) {

@@ -33,6 +33,7 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -59,6 +60,7 @@ public final class Play {
     private final Checks checks;
     private final Stage stage;
     private final boolean hasOutsider;
+    private final Set<VmId> removed = new HashSet<>();
     private final Set<NodeId> fenced = new TreeSet<>();
 
     /** When a record last changed. */
@@ -185,11 +187,11 @@ public final class Play {
             cluster.resumeByHand(vm.id());
             stage.perform(new Act.Add(vm, Optional.empty(), !vm.isWatched() || runs(vm.id()), false));
         });
-        if (hasOutsider) {
-            cluster.world().ensemble().truth(RecordKind.VMS).stream()
-                    .filter(vm -> !runs(vm.id()))
-                    .forEach(this::takeUp);
-        }
+        // A VM that is saved when it is added again stays saved, because nobody knows who saved it.
+        cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                .filter(vm -> hasOutsider || (removed.contains(vm.id()) && vm.has(OutsideAct.Kind.SAVED)))
+                .filter(vm -> !runs(vm.id()))
+                .forEach(this::takeUp);
     }
 
     /** Starts a stopped cluster, and then resumes the nodes that it has refused to resume. */
@@ -226,6 +228,9 @@ public final class Play {
                 || change.after() instanceof NodeRecord
                 || change.after() instanceof Operation) {
             storedAt = kernel.now();
+        }
+        if (change.after() == null && change.before() instanceof VmRecord vm) {
+            removed.add(vm.id());
         }
         if (change.after() instanceof NodeRecord node && node.fencing() == FencingState.FENCED) {
             fenced.add(node.id());

@@ -41,9 +41,9 @@ record PlantedMistake(String what, String type, String text, String replacement)
         return what;
     }
 
-    private void compile(Path folder) throws IOException {
-        Path original = Path.of("..", type.startsWith("sim.") ? "cluster-sim" : "daemon", "src/main/java")
-                .resolve((OURS + type).replace('.', '/') + ".java");
+    /** Returns the class's source with the mistake in it. Fails if the mistake no longer fits. */
+    String source() throws IOException {
+        Path original = file();
         String source = Files.readString(original);
         int at = source.indexOf(text);
         if (at < 0 || at != source.lastIndexOf(text)) {
@@ -51,7 +51,16 @@ record PlantedMistake(String what, String type, String text, String replacement)
                     + (at < 0 ? "not there" : "there more than once") + " (expected: once). Plant '" + what
                     + "' anew");
         }
-        Path changed = Files.writeString(folder.resolve(original.getFileName()), source.replace(text, replacement));
+        return source.replace(text, replacement);
+    }
+
+    private Path file() {
+        return Path.of("..", type.startsWith("sim.") ? "cluster-sim" : "daemon", "src/main/java")
+                .resolve((OURS + type).replace('.', '/') + ".java");
+    }
+
+    private void compile(Path folder) throws IOException {
+        Path changed = Files.writeString(folder.resolve(file().getFileName()), source());
         ByteArrayOutputStream said = new ByteArrayOutputStream();
         String classPath = System.getProperty("java.class.path");
         String[] arguments = {

@@ -27,10 +27,8 @@ class RegressionsTest {
                     markHold();
                 }
 
-                /**
-                 * A migration has left the guest paused. The mark outlives this process, so the next agent resumes it
-                 * too.
-                 */
+                /** A migration has left the guest paused. The mark outlives this process, \
+            so the next agent resumes it too. */
                 void pausedByMigration(TrackedVm vm) {
                     noteThosePausedByPersons();
                     vm.isHeldByPerson = false;
@@ -38,7 +36,14 @@ class RegressionsTest {
                     markHold();
             """;
 
-    private static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
+    static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
+            Map.entry(
+                    "room-of-a-preemption.yaml",
+                    new PlantedMistake(
+                            "the room of a preemption is free for all until it is reported",
+                            "engine.coordinator.scheduling.automatic.JointPlan",
+                            "Preemptions.holdRoom(round, plan);",
+                            "")),
             Map.entry(
                     "failback-during-a-repair.yaml",
                     new PlantedMistake(
@@ -121,8 +126,8 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a stop counts from when it is written",
                             "sim.checks.StoppedForAReason",
-                            "delivered.stream()",
-                            "Stream.<Long>empty()")),
+                            "agent.stopReadAt(vm)",
+                            "java.util.Optional.<Long>empty()")),
             Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(

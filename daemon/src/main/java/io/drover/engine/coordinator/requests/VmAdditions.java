@@ -77,18 +77,23 @@ final class VmAdditions {
         }
         Whereabouts found = whereabouts(view, request);
         if (found instanceof Whereabouts.Runs runs) {
-            return request.desired() == DesiredState.OFF
-                    ? Verdicts.refused(
-                            what,
-                            "it is to be off, and runs on " + runs.node(),
-                            "shut it down there first",
-                            "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'")
-                    : accepted(
-                            new Round(view),
-                            adopted(view, first(view, request), runs),
-                            Set.of(runs.node()),
-                            request,
-                            "is added and given to " + runs.node() + " (it runs there already)");
+            if (request.desired() == DesiredState.OFF) {
+                return Verdicts.refused(
+                        what,
+                        "it is to be off, and runs on " + runs.node(),
+                        "shut it down there first",
+                        "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'");
+            }
+            VmRecord adopted = adopted(view, first(view, request), runs);
+            String state = adopted.has(OutsideAct.Kind.SAVED)
+                    ? "it is saved there, and stays so until it is started"
+                    : "it runs there already";
+            return accepted(
+                    new Round(view),
+                    adopted,
+                    Set.of(runs.node()),
+                    request,
+                    "is added and given to " + runs.node() + " (" + state + ")");
         }
         boolean isConfirmed = found instanceof Whereabouts.Unsure && request.isConfirmedOff();
         if (isConfirmed && request.context().reason().isBlank()) {

@@ -90,6 +90,7 @@ public final class JointPlan {
             plan = RoomMaking.plan(round, settled(round, hosts), demands);
         }
         carryOut(round, plan);
+        Preemptions.holdRoom(round, plan);
     }
 
     private static Set<VmId> placed(Solution plan) {
@@ -100,7 +101,8 @@ public final class JointPlan {
     }
 
     /**
-     * Whether all that a VM waits for have a place. If it held the room that one of them lacks, neither would ever start.
+     * Whether all that a VM waits for have a place. If it held the room that one of them lacks, neither would ever
+     * start.
      */
     private static boolean arePlacedBefore(Round round, VmSpec vm, Set<VmId> placed) {
         return StartOrder.dependencies(round.view(), vm).stream()

@@ -31,6 +31,7 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -52,7 +53,7 @@ final class Preemptions {
      * @return whether VMs are shut down, so that the plan is outdated
      */
     static boolean advance(Round round, List<Host> hosts, Solution plan) {
-        if (!isAllowed(round) || plan.left().isEmpty() || isRoomUnreported(round)) {
+        if (!isAllowed(round) || plan.left().isEmpty() || !unreported(round).isEmpty()) {
             return false;
         }
         Map<Priority, List<Demand>> waiting = new EnumMap<>(Priority.class);
@@ -95,14 +96,39 @@ final class Preemptions {
         return round.vm(demand.first().id()).orElseThrow().phase() instanceof Phase.Stopped;
     }
 
-    /** A host reports that a guest is off before it reports that its memory is free. The room is there all the same. */
-    private static boolean isRoomUnreported(Round round) {
+    /**
+     * Reserves the hosts whose new room is unreported for the VMs that a plan leaves out meanwhile. Otherwise a lesser
+     * VM could take the part of that room that was free before.
+     */
+    static void holdRoom(Round round, Solution plan) {
+        List<VmSpec> waiting = new ArrayList<>(plan.left().stream()
+                .filter(demand -> isStart(round, demand))
+                .map(Demand::first)
+                .sorted(VmSpec.MOST_IMPORTANT_FIRST)
+                .toList());
+        for (OperationStep step : unreported(round)) {
+            Optional<VmRecord> victim = round.vm(step.vm());
+            if (!waiting.isEmpty()
+                    && victim.isPresent()
+                    && waiting.get(0).priority().compareTo(victim.get().spec().priority()) < 0) {
+                step.source().ifPresent(node -> round.reserve(waiting.remove(0).id(), node));
+            }
+        }
+    }
+
+    /**
+     * Returns the stops that have just taken effect. A host reports that a guest is off before it reports that its
+     * memory is free. The room is there all the same.
+     */
+    private static List<OperationStep> unreported(Round round) {
         Instant lately = round.view().now().minus(REPORTED);
         return preemptions(round)
-                .anyMatch(operation -> operation
+                .filter(operation -> operation
                         .finishedAt()
                         .map(lately::isBefore)
-                        .orElseGet(() -> operation.steps().stream().noneMatch(step -> isStillRunning(round, step))));
+                        .orElseGet(() -> operation.steps().stream().noneMatch(step -> isStillRunning(round, step))))
+                .flatMap(operation -> operation.steps().stream())
+                .toList();
     }
 
     private static boolean isStillRunning(Round round, OperationStep step) {

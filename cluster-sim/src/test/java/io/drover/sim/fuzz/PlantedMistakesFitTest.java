@@ -1,0 +1,23 @@
+package io.drover.sim.fuzz;
+
+import static org.assertj.core.api.Assertions.assertThatCode;
+
+import java.util.stream.Stream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** The searches take an hour. This tells at once when an edit has changed the text that one of them replaces. */
+class PlantedMistakesFitTest {
+    static Stream<PlantedMistake> mistakes() {
+        return Stream.concat(
+                PlantedMistakesTest.mistakes()
+                        .map(arguments -> (PlantedMistake) arguments.get()[0]),
+                RegressionsTest.WITHOUT_FIX.values().stream());
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakes")
+    void theTextToReplaceIsThereOnce(PlantedMistake mistake) {
+        assertThatCode(mistake::source).doesNotThrowAnyException();
+    }
+}
