@@ -18,6 +18,8 @@ import java.util.stream.Stream;
  *   <li>Search: for a few VMs, try the combinations.
  *   <li>Pack: the most difficult VM first, each to the fullest host that takes it. Where none does, a {@link RoomMaker}
  *       moves other VMs.
+ *   <li>Fill: keep what was spread, and make room only for the rest. Packing may have cleared the one host that a later
+ *       VM needed.
  * </ol>
  *
  * <p>A later plan wins only if it places more VMs, so no VM moves aside in vain. Deterministic; used by one thread.
@@ -73,16 +75,16 @@ public final class Planner {
 
     /** Returns the best plan found. */
     public Solution plan(List<Demand> demands) {
-        Solution best = spread(demands);
-        if (best.left().isEmpty()) {
-            return best;
+        Solution spread = spread(demands);
+        if (spread.left().isEmpty()) {
+            return spread;
         }
         Layout layout = new Layout(hosts, affinity);
         List<Demand> admitted = new ArrayList<>();
         List<Demand> surplus = new ArrayList<>();
         admit(layout, demands, admitted, surplus);
         if (admitted.isEmpty()) {
-            return best;
+            return spread;
         }
         Comparator<Demand> hardestFirst = Comparator.comparingInt(Planner::choices)
                 .thenComparing(Demand::memory, Comparator.reverseOrder())
@@ -93,14 +95,22 @@ public final class Planner {
         Solution packed = hardest.size() <= SEARCHED_MAX && search(layout, hardest, found)
                 ? pack(layout, found, List.of(), surplus)
                 : pack(new Layout(hosts, affinity), found, hardest, surplus);
-        best = packed.isBetterThan(best) ? packed : best;
+        Solution best = better(spread, packed);
         if (!best.left().isEmpty()
                 && demands.stream().map(Demand::priority).distinct().count() > 1) {
             List<Demand> ranked =
                     sorted(admitted, Comparator.comparing(Demand::priority).thenComparing(hardestFirst));
-            packed = pack(new Layout(hosts, affinity), new ArrayList<>(), ranked, surplus);
+            best = better(best, pack(new Layout(hosts, affinity), new ArrayList<>(), ranked, surplus));
         }
-        return packed.isBetterThan(best) ? packed : best;
+        if (!spread.placed().isEmpty() && best.left().stream().anyMatch(admitted::contains)) {
+            Layout filled = new Layout(spread.hosts(), affinity);
+            best = better(best, pack(filled, new ArrayList<>(spread.placed()), spread.left(), List.of()));
+        }
+        return best;
+    }
+
+    private static Solution better(Solution earlier, Solution later) {
+        return later.isBetterThan(earlier) ? later : earlier;
     }
 
     private static List<Demand> sorted(List<Demand> demands, Comparator<Demand> order) {

@@ -81,6 +81,19 @@ class PlannerTest {
     }
 
     @Test
+    void roomIsNotMadeOnTheOnlyHostThatAnotherVmFitsOn() {
+        host("a", 8, vm("a2", 2), vm("a4", 4));
+        host("b", 2);
+        host("c", 8, vm("c2", 2), vm("c3", 3));
+        leaving.addAll(List.of(vm("four", 4), vm("three", 3)));
+
+        Solution plan = plan();
+
+        assertThat(plan.left()).isEmpty();
+        assertThat(plan.shifts()).hasSize(1);
+    }
+
+    @Test
     void theSmallestVmThatMakesEnoughRoomMoves() {
         host("a", 20, vm("small", 1), vm("middle", 4), vm("large", 7));
         host("b", 8);
