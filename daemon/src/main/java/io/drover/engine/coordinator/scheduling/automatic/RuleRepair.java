@@ -252,7 +252,7 @@ public final class RuleRepair {
                 && Repair.components(linked(round, concerned), round.affinity()).stream()
                         .filter(component ->
                                 component.contains(vm) && component.stream().anyMatch(concerned::contains))
-                        .flatMap(SortedSet::stream)
+                        .flatMap(Set::stream)
                         .anyMatch(member -> round.operationOn(member).isPresent());
     }
 
