@@ -5,6 +5,8 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.hypervisor.qemu.Leftover;
 import io.drover.model.Phase;
+import io.drover.model.StorageMove;
+import io.drover.model.StoragePlan;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.List;
@@ -16,6 +18,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -80,12 +83,22 @@ final class DiskSweeper implements AutoCloseable {
                 .toCompletableFuture()
                 .get(READ_DEADLINE.toMillis(), TimeUnit.MILLISECONDS)
                 .map(Versioned::value);
-        boolean isMoving = record.filter(vm -> vm.phase() instanceof Phase.Migrating
-                        || vm.storageMove().isPresent())
-                .isPresent();
-        if (!isMoving && membership.getAsLong() == incarnation) {
+        boolean isHeldUp = record.filter(vm -> movesTo(vm, leftover.paths())).isPresent();
+        if (!isHeldUp && membership.getAsLong() == incarnation) {
             leftover.settle().accept(record.map(VmRecord::spec));
         }
+    }
+
+    /**
+     * Whether a move is under way that ends with a disk at one of these paths. A later move to a third place is not
+     * waited for: after it the record names neither file, and both would stay for ever.
+     */
+    private static boolean movesTo(VmRecord vm, List<String> paths) {
+        Stream<StoragePlan> plans = Stream.concat(
+                vm.phase() instanceof Phase.Migrating migrating ? Stream.of(migrating.storage()) : Stream.empty(),
+                vm.storageMove().map(StorageMove::plan).stream());
+        return plans.flatMap(plan -> vm.spec().movedTo(plan).disks().stream())
+                .anyMatch(disk -> paths.contains(disk.path()));
     }
 
     @Override

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.coordination.RecordKey;
 import io.drover.hypervisor.qemu.Leftover;
 import io.drover.model.DesiredState;
+import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
@@ -13,10 +14,12 @@ import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
 import io.drover.node.MemoryRecords;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
@@ -24,7 +27,11 @@ import org.junit.jupiter.api.Test;
 class DiskSweeperTest {
     private static final NodeId A = new NodeId("a");
     private static final OperationId OPERATION = new OperationId("1-1");
-    private static final VmRecord PLACED = VmRecord.added(VmSpec.of(new VmId("db"), 1 << 20), DesiredState.RUNNING)
+    private static final VmRecord PLACED = VmRecord.added(
+                    VmSpecBuilder.builder(VmSpec.of(new VmId("db"), 1 << 20))
+                            .disks(List.of(new DiskSpec("/second/disk", "raw")))
+                            .build(),
+                    DesiredState.RUNNING)
             .assignedTo(A)
             .claimedBy(A, 1);
 
@@ -33,8 +40,8 @@ class DiskSweeperTest {
 
     private void sweep(VmRecord record, LongSupplier membership) {
         records.put(RecordKey.of(record.id()), record);
-        try (DiskSweeper sweeper =
-                new DiskSweeper(() -> List.of(new Leftover(record.id(), shown::add)), records, membership)) {
+        Leftover leftover = new Leftover(record.id(), List.of("/first/disk", "/second/disk"), shown::add);
+        try (DiskSweeper sweeper = new DiskSweeper(() -> List.of(leftover), records, membership)) {
             sweeper.sweep();
         }
     }
@@ -46,10 +53,21 @@ class DiskSweeperTest {
     }
 
     @Test
-    void nothingIsDecidedDuringAMove() {
+    void nothingIsDecidedDuringAMoveThatEndsAtEitherFile() {
         sweep(PLACED.migrating(new Phase.Migrating(A, 1, new NodeId("b"), OPERATION, 1)), () -> 1);
         sweep(PLACED.movingStorage(new StorageMove(OPERATION, 1, StoragePlan.NONE)), () -> 1);
+        sweep(movingTo("/first"), () -> 1);
         assertThat(shown).isEmpty();
+    }
+
+    @Test
+    void laterMoveToAThirdPlaceIsNotWaitedFor() {
+        sweep(movingTo("/third"), () -> 1);
+        assertThat(shown).containsExactly(Optional.of(PLACED.spec()));
+    }
+
+    private static VmRecord movingTo(String folder) {
+        return PLACED.movingStorage(new StorageMove(OPERATION, 1, new StoragePlan(folder, new TreeMap<>())));
     }
 
     @Test

@@ -125,7 +125,8 @@ final class QemuStorage {
         for (DiskCopy move : unsettled) {
             try {
                 conclude(move);
-                found.add(new Leftover(move.vm(), recorded -> settle(move, recorded)));
+                List<String> paths = List.of(move.original().path(), move.copy().path());
+                found.add(new Leftover(move.vm(), paths, recorded -> settle(move, recorded)));
             } catch (HypervisorException e) {
                 LOG.debug("vm {}: an earlier move of a disk cannot be ended yet", move.vm(), e);
             }
