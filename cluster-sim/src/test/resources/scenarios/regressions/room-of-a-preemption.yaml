@@ -28,6 +28,7 @@ vms:
   - {name: vm9, memory: 3GiB, priority: low, maxRestarts: 15, maxRelocates: 15, startAfter: vm1, readyAfter: 4s, owner: node3}
   - {name: vm10, memory: 2GiB, priority: low, maxRestarts: 15, maxRelocates: 15, readyAfter: 1s, owner: node7}
   - {name: vm11, priority: high, maxRestarts: 15, maxRelocates: 15, readyAfter: 3s, owner: node5}
+  - {name: vm12, priority: low, maxRestarts: 15, maxRelocates: 15, readyAfter: 1s, owner: node6}
 timeline:
   - {at: 98.626252239s, renewals: {node: node2, up: false}}
   - {at: 101.783117529s, renewals: {node: node2, up: true}}
