@@ -2,6 +2,7 @@ package io.drover.transport.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.coordination.ensemble.TestPorts;
 import io.drover.disk.BootMark;
@@ -26,6 +27,7 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -205,7 +207,9 @@ class LeaseServiceTest {
                 .toCompletableFuture();
         try (Socket held = silent.accept()) {
             silent.close();
-            server = serve(held.getLocalPort());
+            // A process that another test is just starting holds the closed socket for a moment.
+            server = await().ignoreException(IOException.class)
+                    .until(() -> serve(held.getLocalPort()), Objects::nonNull);
             assertThatThrownBy(() -> stuck.get(expected.toNanos(), TimeUnit.NANOSECONDS))
                     .isInstanceOf(TimeoutException.class);
 
