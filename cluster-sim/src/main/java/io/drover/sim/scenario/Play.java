@@ -187,9 +187,10 @@ public final class Play {
             cluster.resumeByHand(vm.id());
             stage.perform(new Act.Add(vm, Optional.empty(), !vm.isWatched() || runs(vm.id()), false));
         });
-        // A VM that is saved when it is added again stays saved, because nobody knows who saved it.
+        // A VM that is saved or paused when it is added again stays so, because nobody knows who did that.
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
-                .filter(vm -> hasOutsider || (removed.contains(vm.id()) && vm.has(OutsideAct.Kind.SAVED)))
+                .filter(vm ->
+                        hasOutsider || (removed.contains(vm.id()) && (vm.has(OutsideAct.Kind.SAVED) || isPaused(vm))))
                 .filter(vm -> !runs(vm.id()))
                 .forEach(this::takeUp);
     }
@@ -210,13 +211,16 @@ public final class Play {
         return !cluster.ledger().account(vm).hosts().isEmpty();
     }
 
-    /** Starts a VM that the cluster rightly leaves to others, or says that it waits for an operator. */
-    private void takeUp(VmRecord vm) {
-        boolean isPausedByHand = vm.phase()
+    private boolean isPaused(VmRecord vm) {
+        return vm.phase()
                 .node()
                 .flatMap(owner -> cluster.machine(owner).hypervisor().state(vm.id()))
                 .equals(Optional.of(GuestState.PAUSED));
-        if (vm.desired() == DesiredState.RUNNING && (vm.spec().isWatched() || isPausedByHand)) {
+    }
+
+    /** Starts a VM that the cluster rightly leaves to others, or says that it waits for an operator. */
+    private void takeUp(VmRecord vm) {
+        if (vm.desired() == DesiredState.RUNNING && (vm.spec().isWatched() || isPaused(vm))) {
             stage.perform(new Act.Press(vm.id(), Outsider.Button.START));
         } else if (vm.has(OutsideAct.Kind.SAVED) || vm.has(OutsideAct.Kind.TAKEN_AWAY)) {
             stage.perform(new Act.Start(vm.id()));

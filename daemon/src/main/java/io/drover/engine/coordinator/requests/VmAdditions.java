@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
+import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
@@ -84,13 +85,16 @@ final class VmAdditions {
                         "shut it down there first",
                         "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'");
             }
-            VmRecord adopted = adopted(view, first(view, request), runs);
-            String state = adopted.has(OutsideAct.Kind.SAVED)
-                    ? "it is saved there, and stays so until it is started"
-                    : "it runs there already";
+            String state = switch (Reports.guest(view, id, runs.node())
+                    .map(GuestReport::state)
+                    .orElse(GuestState.RUNNING)) {
+                case SAVED -> "it is saved there, and stays so until it is started";
+                case PAUSED -> "it is paused there, and stays so until somebody resumes it";
+                default -> "it runs there already";
+            };
             return accepted(
                     new Round(view),
-                    adopted,
+                    adopted(view, first(view, request), runs),
                     Set.of(runs.node()),
                     request,
                     "is added and given to " + runs.node() + " (" + state + ")");
