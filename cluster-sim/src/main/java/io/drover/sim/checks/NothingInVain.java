@@ -35,6 +35,9 @@ final class NothingInVain extends Invariant {
     private final Map<OperationId, Long> decidedAt = new HashMap<>();
     private long changedAt;
 
+    /** When a node last joined. That brings room which a move under way could not count on. */
+    private long joinedAt = -1;
+
     private record Taking(long at, OperationId operation) {}
 
     NothingInVain(SimCluster cluster, BiConsumer<String, String> report) {
@@ -45,6 +48,11 @@ final class NothingInVain extends Invariant {
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         long now = cluster.world().kernel().now();
         for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof NodeRecord before
+                    && change.after() instanceof NodeRecord after
+                    && before.incarnation() != after.incarnation()) {
+                joinedAt = now;
+            }
             if (change.after() instanceof NodeRecord
                     || (change.after() instanceof Operation operation && !isOwn(operation))) {
                 changedAt = now;
@@ -91,6 +99,7 @@ final class NothingInVain extends Invariant {
         Taking taking = taken.getOrDefault(vm, Map.of()).get(host);
         if (taking != null
                 && taking.at > Math.max(changedAt, cluster.disturbedAt())
+                && decidedAt.getOrDefault(taking.operation, taking.at) > joinedAt
                 && !hasNewRoom(host, taking.operation)) {
             broken(vm + " " + what + host + ", from where the cluster took it at " + Journal.seconds(taking.at));
         }

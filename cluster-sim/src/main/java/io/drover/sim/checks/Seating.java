@@ -4,9 +4,11 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -16,7 +18,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -29,6 +33,7 @@ public final class Seating {
     private final Map<NodeId, Long> memory = new TreeMap<>();
     private final Map<VmId, VmSpec> specs = new TreeMap<>();
     private final Map<VmId, NodeId> seats = new TreeMap<>();
+    private final Set<VmId> wanted = new TreeSet<>();
 
     public Seating(SimCluster cluster) {
         Ensemble records = cluster.world().ensemble();
@@ -38,6 +43,9 @@ public final class Seating {
                 .forEach(node -> memory.put(node.id(), node.memory()));
         for (VmRecord vm : records.truth(RecordKind.VMS)) {
             specs.put(vm.id(), vm.spec());
+            if (vm.desired() == DesiredState.RUNNING) {
+                wanted.add(vm.id());
+            }
             if (!(vm.phase() instanceof Phase.Stopped)) {
                 seats.put(vm.id(), vm.phase().node().orElseThrow());
             }
@@ -47,7 +55,23 @@ public final class Seating {
     /** Returns whether a VM that is off could start without any other moving. */
     public boolean canStart(VmId vm, Optional<NodeId> onlyOn) {
         return memory.keySet().stream()
-                .anyMatch(node -> onlyOn.map(node::equals).orElse(true) && hasRoom(vm, node) && admits(vm, node));
+                .filter(node -> onlyOn.map(node::equals).orElse(true) && hasRoom(vm, node) && admits(vm, node))
+                .anyMatch(node -> joinsItsGroup(vm, node) || fitsOnOneHost(group(vm)));
+    }
+
+    private boolean joinsItsGroup(VmId vm, NodeId node) {
+        return group(vm).stream()
+                .filter(other -> !other.equals(vm) && seats.containsKey(other))
+                .allMatch(other -> node.equals(seats.get(other)));
+    }
+
+    private boolean fitsOnOneHost(Set<VmId> group) {
+        List<VmSpec> members =
+                group.stream().filter(wanted::contains).map(this::spec).toList();
+        long needed = members.stream().mapToLong(VmSpec::memory).sum();
+        return memory.entrySet().stream()
+                .anyMatch(host ->
+                        host.getValue() >= needed && members.stream().allMatch(vm -> vm.mayRunOn(host.getKey())));
     }
 
     /** Returns an enforced rule that is broken, although one live migration, perhaps after another, would mend it. */
@@ -67,6 +91,7 @@ public final class Seating {
                 boolean mayMove = !node.equals(from)
                         && spec(vm).movesLive()
                         && !isTied(vm, rule)
+                        && joinsItsGroup(vm, node)
                         && hasRoom(vm, node)
                         && admits(vm, node);
                 Optional<String> rest = Optional.empty();
@@ -152,6 +177,19 @@ public final class Seating {
                         .allMatch(rule -> rule.vms().stream()
                                 .filter(other -> !other.equals(vm) && seats.containsKey(other))
                                 .allMatch(other -> agree(rule, node, Objects.requireNonNull(seats.get(other)))));
+    }
+
+    /** Returns the VMs that share a host with this one. Rules that have a VM in common make one group. */
+    private Set<VmId> group(VmId vm) {
+        Set<VmId> group = new TreeSet<>(Set.of(vm));
+        for (int before = 0; before < group.size(); ) {
+            before = group.size();
+            enforced()
+                    .filter(rule -> rule.kind() == AffinityRule.Kind.TOGETHER && rule.scope() == RuleScope.HOST)
+                    .filter(rule -> rule.vms().stream().anyMatch(group::contains))
+                    .forEach(rule -> group.addAll(rule.vms()));
+        }
+        return group;
     }
 
     private boolean holds(AffinityRule rule) {

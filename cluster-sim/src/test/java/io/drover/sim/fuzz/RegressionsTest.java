@@ -38,6 +38,41 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "group-with-a-member-that-waits.yaml",
+                    new PlantedMistake(
+                            "a group is only joined if none of it waits",
+                            "engine.placement.RepairUnit",
+                            "if (kept.isEmpty()) {",
+                            "if (kept.isEmpty() || members.stream().anyMatch(member -> member.at().isEmpty())) {")),
+            Map.entry(
+                    "preemption-after-a-failed-move.yaml",
+                    new PlantedMistake(
+                            "a failed move has freed its memory at once",
+                            "engine.coordinator.scheduling.automatic.Preemptions",
+                            "!OperationHistory.movedAutomatically(round, REPORTED).isEmpty()",
+                            "false")),
+            Map.entry(
+                    "repair-that-failback-undoes.yaml",
+                    new PlantedMistake(
+                            "a repair ignores failback",
+                            "engine.coordinator.scheduling.automatic.RuleRepair",
+                            "Failback.wouldUndo(round, move)",
+                            "false")),
+            Map.entry(
+                    "way-cleared-for-a-vetoed-move.yaml",
+                    new PlantedMistake(
+                            "a repair checks only its first step",
+                            "engine.coordinator.scheduling.automatic.RuleRepair",
+                            "!vetoes.isEmpty()",
+                            "false")),
+            Map.entry(
+                    "group-fails-back-to-a-refusal.yaml",
+                    new PlantedMistake(
+                            "a group tries a node that has refused a member",
+                            "engine.coordinator.scheduling.automatic.Failback",
+                            "members.size() == 1 || !barred.contains(target)",
+                            "true")),
+            Map.entry(
                     "room-of-a-preemption.yaml",
                     new PlantedMistake(
                             "the room of a preemption is free for all until it is reported",

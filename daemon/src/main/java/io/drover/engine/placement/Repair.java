@@ -59,6 +59,11 @@ public final class Repair {
         public Answer {
             steps = List.copyOf(steps);
         }
+
+        /** Returns the moves of all steps, in order. */
+        public List<PlanChecker.Move> moves() {
+            return steps.stream().flatMap(step -> step.moves().stream()).toList();
+        }
     }
 
     /**

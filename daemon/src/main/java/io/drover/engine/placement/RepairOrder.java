@@ -94,7 +94,8 @@ final class RepairOrder {
     private boolean allStart(List<RepairUnit> units, Option[] chosen) {
         for (int i = 0; i < units.size(); i++) {
             for (Piece member : units.get(i).members()) {
-                boolean starts = member.at().isEmpty() && chosen[i].target().isPresent();
+                boolean starts =
+                        member.at().isEmpty() && chosen[i].placeOf(member).isPresent();
                 if (starts
                         && free.merge(
                                         chosen[i].target().get().id(),

@@ -21,7 +21,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
      * One placement option for a unit.
      *
      * @param target where all members go; empty if they stay put and waiting VMs keep waiting
-     * @param kept the nodes whose members stay in spite of the target
+     * @param kept the nodes whose members stay in spite of the target; if there are any, waiting VMs keep waiting
      * @param moves how many members move
      * @param wrong the resulting number of violations within the unit
      * @param rank the sum of the members' ranks for their nodes
@@ -35,9 +35,8 @@ record RepairUnit(List<Piece> members, List<Option> options) {
 
         /** Returns a member's node under this option, or empty if it keeps waiting. */
         Optional<NodeId> placeOf(Piece member) {
-            return target.isPresent() && member.at().filter(kept::contains).isEmpty()
-                    ? Optional.of(target.get().id())
-                    : member.at();
+            boolean stays = member.at().map(kept::contains).orElse(!kept.isEmpty());
+            return stays ? member.at() : target.map(Host::id).or(member::at);
         }
     }
 
@@ -57,21 +56,22 @@ record RepairUnit(List<Piece> members, List<Option> options) {
         return new RepairUnit(List.copyOf(members), List.copyOf(options));
     }
 
-    /** If there is no room beside a member that can never move, those on other nodes may still join each other. */
+    /** If not all can join a member that can never move, those that run may still join it, or each other. */
     private static List<Option> partial(
             List<Piece> members, List<Host> hosts, Comparator<Host> bestFirst, Affinity affinity) {
         Set<NodeId> kept = members.stream()
                 .filter(member -> !member.vm().movesLive())
                 .flatMap(member -> member.at().stream())
                 .collect(Collectors.toSet());
-        if (kept.isEmpty() || members.stream().anyMatch(member -> member.at().isEmpty())) {
+        if (kept.isEmpty()) {
             return List.of();
         }
         List<Piece> free = members.stream()
-                .filter(member -> !kept.contains(member.at().orElseThrow()))
+                .filter(member ->
+                        member.at().filter(node -> !kept.contains(node)).isPresent())
                 .toList();
         return hosts.stream()
-                .filter(host -> free.stream().anyMatch(member -> member.at().equals(Optional.of(host.id()))))
+                .filter(host -> members.stream().anyMatch(member -> member.at().equals(Optional.of(host.id()))))
                 .filter(host -> mayHave(host, free))
                 .sorted(bestFirst)
                 .map(host -> option(Optional.of(host), kept, members, affinity))

@@ -20,7 +20,6 @@ import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -30,8 +29,8 @@ import java.util.stream.Collectors;
 
 /**
  * Moves VMs to a more preferred owner as soon as one can take them, if their policy says so. A group moves together, to
- * a node that suits it better overall. It breaks no
- * wish of a rule, and leaves the spare room alone. Each move lowers the sum of the ranks, so failback terminates.
+ * a node that suits it better overall. It breaks no wish of a rule, and leaves the spare room alone. Each move lowers
+ * the sum of the ranks, so failback terminates.
  */
 public final class Failback {
     /** Delay before VMs return to an evacuated node. */
@@ -53,25 +52,42 @@ public final class Failback {
         }
         Set<VmId> seen = new HashSet<>();
         for (VmRecord vm : round.vms().misplaced()) {
-            boolean wants = vm.phase() instanceof Phase.Placed placed
-                    && effective(round.view(), vm) == FailbackMode.IMMEDIATE
-                    && Placement.preferenceRank(vm.spec(), placed.owner()) > 0
-                    && !seen.contains(vm.id());
-            if (wants) {
+            if (vm.phase() instanceof Phase.Placed placed
+                    && wants(round, vm, placed.owner())
+                    && !seen.contains(vm.id())) {
                 seen.addAll(round.affinity().group(vm.id()));
-                consider(round, vm, ((Phase.Placed) vm.phase()).owner());
+                consider(round, vm, placed.owner());
             }
         }
     }
 
+    /** Returns whether a VM's group would want to go to the source once the VM has joined it at the target. */
+    static boolean wouldUndo(Round round, PlanChecker.Move move) {
+        List<VmRecord> members = members(round, move.vm().id());
+        Party party = party(members);
+        return members.size() > 1
+                && members.stream().anyMatch(member -> wants(round, member, move.target()))
+                && Placement.preferenceRank(party, move.source()) < Placement.preferenceRank(party, move.target());
+    }
+
+    private static boolean wants(Round round, VmRecord vm, NodeId owner) {
+        return effective(round.view(), vm) == FailbackMode.IMMEDIATE && Placement.preferenceRank(vm.spec(), owner) > 0;
+    }
+
+    private static List<VmRecord> members(Round round, VmId vm) {
+        return round.affinity().group(vm).stream()
+                .flatMap(name -> round.vm(name).stream())
+                .filter(member -> !(member.phase() instanceof Phase.Stopped))
+                .toList();
+    }
+
+    private static Party party(List<VmRecord> members) {
+        return new Party(members.stream().map(VmRecord::spec).toList(), Set.of());
+    }
+
     private static void consider(Round round, VmRecord vm, NodeId owner) {
-        List<VmRecord> members = new ArrayList<>();
-        for (VmId name : round.affinity().group(vm.id())) {
-            round.vm(name)
-                    .filter(member -> !(member.phase() instanceof Phase.Stopped))
-                    .ifPresent(members::add);
-        }
-        Party party = new Party(members.stream().map(VmRecord::spec).toList(), Set.of());
+        List<VmRecord> members = members(round, vm.id());
+        Party party = party(members);
         int rank = Placement.preferenceRank(party, owner);
         Set<NodeId> preferred = round.view().nodes().values().stream()
                 .filter(node -> Placement.preferenceRank(party, node.id()) < rank && isInviting(round, node))
@@ -91,6 +107,8 @@ public final class Failback {
         Placement.better(party, owner, round.hosts(), round.affinity()).stream()
                 .map(Host::id)
                 .filter(preferred::contains)
+                // If one member is refused again, the group is split and has to be put together once more.
+                .filter(target -> members.size() == 1 || !barred.contains(target))
                 .sorted(Comparator.comparing(barred::contains))
                 .map(target -> MovePlanner.inOrder(members).stream()
                         .map(member -> new PlanChecker.Move(member.spec(), owner, target))

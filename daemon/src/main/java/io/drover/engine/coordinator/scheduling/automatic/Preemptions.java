@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.Reports;
@@ -54,6 +55,10 @@ final class Preemptions {
      */
     static boolean advance(Round round, List<Host> hosts, Solution plan) {
         if (!isAllowed(round) || plan.left().isEmpty() || !unreported(round).isEmpty()) {
+            return false;
+        }
+        if (!OperationHistory.movedAutomatically(round, REPORTED).isEmpty()) {
+            // The memory that a move has taken on one of its hosts may still be in that host's report.
             return false;
         }
         Map<Priority, List<Demand>> waiting = new EnumMap<>(Priority.class);

@@ -1,6 +1,8 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartWishes;
@@ -10,6 +12,7 @@ import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
+import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Repair;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
@@ -217,7 +220,7 @@ public final class RuleRepair {
             pieces.add(new Repair.Piece(
                     vm.spec(), destination(vm), AutoMoves.isSteady(round, vm), AutoMoves.barred(round, vm)));
         }
-        List<Repair.Step> steps = Repair.find(hosts, pieces, round.affinity()).steps();
+        List<Repair.Step> steps = best(round, hosts, pieces).steps();
         if (!steps.isEmpty() || pieces.stream().allMatch(piece -> piece.barred().isEmpty())) {
             return steps;
         }
@@ -226,6 +229,38 @@ public final class RuleRepair {
                 .map(piece -> new Repair.Piece(piece.vm(), piece.at(), piece.movable(), Set.of()))
                 .toList();
         return Repair.find(hosts, anywhere, round.affinity()).steps();
+    }
+
+    /** Returns the fewest moves, but none that would be in vain. */
+    private static Repair.Answer best(Round round, List<Host> hosts, List<Repair.Piece> all) {
+        List<Repair.Piece> pieces = all;
+        Repair.Answer fewest = Repair.find(hosts, pieces, round.affinity());
+        if (fewest.steps().size() > 1) {
+            // No VM clears the way for a move that the checker is going to veto.
+            List<PlanChecker.Veto> vetoes = CheckedPlan.vetoes(round, hosts, fewest.moves());
+            if (!vetoes.isEmpty()) {
+                pieces = pinned(
+                        pieces, vetoes.stream().map(PlanChecker.Veto::move).toList());
+                fewest = Repair.find(hosts, pieces, round.affinity());
+            }
+        }
+        List<PlanChecker.Move> undone = fewest.moves().stream()
+                .filter(move -> Failback.wouldUndo(round, move))
+                .toList();
+        if (undone.isEmpty()) {
+            return fewest;
+        }
+        Repair.Answer lasting = Repair.find(hosts, pinned(pieces, undone), round.affinity());
+        return lasting.after() <= fewest.after() ? lasting : fewest;
+    }
+
+    /** Returns the pieces with the VMs of these moves held in place. */
+    private static List<Repair.Piece> pinned(List<Repair.Piece> pieces, List<PlanChecker.Move> moves) {
+        return pieces.stream()
+                .map(piece -> moves.stream().anyMatch(move -> move.vm().equals(piece.vm()))
+                        ? new Repair.Piece(piece.vm(), piece.at(), false, piece.barred())
+                        : piece)
+                .toList();
     }
 
     /** Returns whether VMs linked by rules would move to make room for a VM that fits nowhere. */
@@ -245,15 +280,20 @@ public final class RuleRepair {
                         || hasAnswer(round, round.hosts(), Set.of(vm)));
     }
 
-    /** Returns whether a repair may yet move this VM: a rule near it is broken, and VMs linked to it are moving. */
+    /**
+     * Returns whether a repair may yet move this VM: a rule near it is broken, and VMs linked to it are moving or have
+     * just moved. The next step of a repair waits for the reports of the last one.
+     */
     static boolean mayMove(Round round, VmId vm) {
         Set<VmId> concerned = concerned(round);
+        Set<VmId> moved = OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT);
         return !concerned.isEmpty()
                 && Repair.components(linked(round, concerned), round.affinity()).stream()
                         .filter(component ->
                                 component.contains(vm) && component.stream().anyMatch(concerned::contains))
                         .flatMap(Set::stream)
-                        .anyMatch(member -> round.operationOn(member).isPresent());
+                        .anyMatch(member -> moved.contains(member)
+                                || round.operationOn(member).isPresent());
     }
 
     /** Returns whether any move would help the VMs named in a rule. */
