@@ -18,6 +18,7 @@ import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -78,11 +79,25 @@ public final class Voters {
         if (change.isPresent()) {
             round.put(
                     change.get().next(),
+                    countedAsAway(round.view()),
                     Reason.of(
                             Severity.INFO, Topic.QUORUM, "voters", change.get().why()));
         } else if (round.view().voters().known() && ready(round.view()).isPresent()) {
             EarlierLeases.mark(round);
         }
+    }
+
+    /**
+     * Returns the nodes that an early change takes to hold no lease because they are no members. One of them may have
+     * joined since the view was taken, and got a lease from the previous set.
+     */
+    private static Set<NodeId> countedAsAway(ClusterView view) {
+        return !view.voters().known() || hasRested(view)
+                ? Set.of()
+                : view.nodes().values().stream()
+                        .filter(node -> !NodeStates.isMember(node.record()))
+                        .map(NodeView::id)
+                        .collect(Collectors.toSet());
     }
 
     /** Returns the desired change if it is due and preserves revocations. */
