@@ -56,7 +56,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a repair ignores failback",
                             "engine.coordinator.scheduling.automatic.RuleRepair",
-                            "Failback.wouldUndo(round, move)",
+                            "FailbackWishes.wouldUndo(round, move)",
                             "false")),
             Map.entry(
                     "way-cleared-for-a-vetoed-move.yaml",

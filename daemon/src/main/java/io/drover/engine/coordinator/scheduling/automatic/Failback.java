@@ -3,14 +3,12 @@ package io.drover.engine.coordinator.scheduling.automatic;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
 import io.drover.engine.placement.PlanChecker;
-import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
@@ -38,13 +36,6 @@ public final class Failback {
 
     private Failback() {}
 
-    /** Returns the VM's own failback mode, or the cluster's if the VM defers to it. */
-    static FailbackMode effective(ClusterView view, VmRecord vm) {
-        return vm.spec().failback() == FailbackMode.POLICY
-                ? view.settings().failover().failback()
-                : vm.spec().failback();
-    }
-
     /** Starts as many moves as the free slots allow. */
     public static void advance(Round round) {
         if (NodeStates.isSettling(round.view()) || !round.isArmed()) {
@@ -53,7 +44,7 @@ public final class Failback {
         Set<VmId> seen = new HashSet<>();
         for (VmRecord vm : round.vms().misplaced()) {
             if (vm.phase() instanceof Phase.Placed placed
-                    && wants(round, vm, placed.owner())
+                    && FailbackWishes.wants(round, vm, placed.owner())
                     && !seen.contains(vm.id())) {
                 seen.addAll(round.affinity().group(vm.id()));
                 consider(round, vm, placed.owner());
@@ -61,33 +52,9 @@ public final class Failback {
         }
     }
 
-    /** Returns whether a VM's group would want to go to the source once the VM has joined it at the target. */
-    static boolean wouldUndo(Round round, PlanChecker.Move move) {
-        List<VmRecord> members = members(round, move.vm().id());
-        Party party = party(members);
-        return members.size() > 1
-                && members.stream().anyMatch(member -> wants(round, member, move.target()))
-                && Placement.preferenceRank(party, move.source()) < Placement.preferenceRank(party, move.target());
-    }
-
-    private static boolean wants(Round round, VmRecord vm, NodeId owner) {
-        return effective(round.view(), vm) == FailbackMode.IMMEDIATE && Placement.preferenceRank(vm.spec(), owner) > 0;
-    }
-
-    private static List<VmRecord> members(Round round, VmId vm) {
-        return round.affinity().group(vm).stream()
-                .flatMap(name -> round.vm(name).stream())
-                .filter(member -> !(member.phase() instanceof Phase.Stopped))
-                .toList();
-    }
-
-    private static Party party(List<VmRecord> members) {
-        return new Party(members.stream().map(VmRecord::spec).toList(), Set.of());
-    }
-
     private static void consider(Round round, VmRecord vm, NodeId owner) {
-        List<VmRecord> members = members(round, vm.id());
-        Party party = party(members);
+        List<VmRecord> members = FailbackWishes.members(round, vm.id());
+        Party party = FailbackWishes.party(members);
         int rank = Placement.preferenceRank(party, owner);
         Set<NodeId> preferred = round.view().nodes().values().stream()
                 .filter(node -> Placement.preferenceRank(party, node.id()) < rank && isInviting(round, node))

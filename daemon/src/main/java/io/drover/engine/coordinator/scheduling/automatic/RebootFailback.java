@@ -56,7 +56,7 @@ public final class RebootFailback {
         NodeRecord plain = node.withMode(NodeMode.ACTIVE, DrainStatus.NOT_INITIATED, Optional.empty(), "", "");
         List<OperationStep> steps = MovePlanner.returning(round, node.id(), FailbackMode.IMMEDIATE).stream()
                 .filter(step -> round.vm(step.vm())
-                        .filter(vm -> Failback.effective(round.view(), vm) != FailbackMode.NONE)
+                        .filter(vm -> FailbackWishes.effective(round.view(), vm) != FailbackMode.NONE)
                         .isPresent())
                 .toList();
         if (steps.isEmpty()) {

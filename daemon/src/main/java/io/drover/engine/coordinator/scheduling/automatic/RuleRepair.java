@@ -245,7 +245,7 @@ public final class RuleRepair {
             }
         }
         List<PlanChecker.Move> undone = fewest.moves().stream()
-                .filter(move -> Failback.wouldUndo(round, move))
+                .filter(move -> FailbackWishes.wouldUndo(round, move))
                 .toList();
         if (undone.isEmpty()) {
             return fewest;
