@@ -176,9 +176,13 @@ public final class Round {
         change(next.id()).standsOn.addAll(standsOn);
     }
 
+    public void put(VoterSet next, Reason... reasons) {
+        remember(RecordOf.VOTERS, new Proposal.Put.Voters(next), reasons);
+    }
+
     /** Stores the voters only if the given nodes' records still match the view. */
     public void put(VoterSet next, Set<NodeId> standsOn, Reason... reasons) {
-        remember(RecordOf.VOTERS, new Proposal.Put.Voters(next), reasons);
+        put(next, reasons);
         change(RecordOf.VOTERS).standsOn.addAll(standsOn);
     }
 
