@@ -1,7 +1,9 @@
 package io.drover.disk;
 
+import io.drover.node.guard.GuardPage;
 import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -47,6 +49,26 @@ public record GuardMemory(Path folder, boolean hasMoved) {
                         ? Path.of(text.substring(MOVED_TO.length()).strip())
                         : guardFolder,
                 false);
+    }
+
+    /**
+     * Returns whether an agent now publishes its deadlines in the guard's own folder instead of here, as one of version
+     * 0.2 or earlier does after a downgrade. A file that is missing or cannot be read does not show that. Blocks while
+     * the disk hangs.
+     */
+    public boolean isAbandoned(Path guardFolder) {
+        if (folder.equals(guardFolder)) {
+            return false;
+        }
+        try {
+            byte[] bytes = Files.readAllBytes(guardFolder.resolve(DEADLINES));
+            GuardPage page = new GuardPage(ByteBuffer.wrap(bytes));
+            return bytes.length == GuardPage.BYTES
+                    && page.boot() != 0
+                    && page.read().isPresent();
+        } catch (IOException e) {
+            return false;
+        }
     }
 
     /** Chooses the place, for the agent, and moves there what version 0.2 or earlier has left in the guard's folder. */

@@ -78,6 +78,25 @@ class GuardMemoryTest {
     }
 
     @Test
+    void onlyDeadlinesInTheDataFolderShowThatTheAgentHasLeftThePage() throws IOException {
+        GuardMemory memory = prepare();
+        Path onDisk = guard.resolve("deadlines");
+        assertThat(memory.isAbandoned(guard)).isFalse();
+
+        Files.delete(onDisk);
+        assertThat(memory.isAbandoned(guard)).as("an emptied data folder").isFalse();
+
+        GuardPage old = DeadlineFile.open(onDisk, BOOT);
+        assertThat(memory.isAbandoned(guard)).as("an agent without a lease").isFalse();
+
+        old.write(DEADLINES);
+        assertThat(memory.isAbandoned(guard)).isTrue();
+        assertThat(GuardMemory.find(guard).isAbandoned(guard))
+                .as("the next guard")
+                .isFalse();
+    }
+
+    @Test
     void aFolderThatOthersMayWriteIsNotUsed() throws IOException {
         Files.setPosixFilePermissions(prepare().folder(), PosixFilePermissions.fromString("rwxrwxrwx"));
 

@@ -58,13 +58,14 @@ class UpgradeLabTest {
         String stored = backup();
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
 
-        List<ProcessHandle> guards =
-                lab.nodes().stream().map(node -> node.guard().orElseThrow()).toList();
+        List<ProcessHandle> guards = guards();
         upgrade(level);
         assertThat(guards).as("the old guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
         List<OperationRecord> operations = operations();
+        guards = guards();
         lab.nodes().forEach(node -> restart(node, OLD));
+        assertThat(guards).as("the new guards").noneMatch(ProcessHandle::isAlive);
         assertThat(backup()).isEqualTo(stored);
         assertThat(operations()).containsAll(operations);
 
@@ -75,6 +76,10 @@ class UpgradeLabTest {
         assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
+    }
+
+    private List<ProcessHandle> guards() {
+        return lab.nodes().stream().map(node -> node.guard().orElseThrow()).toList();
     }
 
     private void upgrade(int level) {

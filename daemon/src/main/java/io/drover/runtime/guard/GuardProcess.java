@@ -55,6 +55,7 @@ public final class GuardProcess {
 
     private final CountDownLatch ended = new CountDownLatch(1);
     private volatile boolean isTold;
+    private volatile boolean isAbandoned;
 
     private GuardProcess() {}
 
@@ -98,7 +99,8 @@ public final class GuardProcess {
     }
 
     private void guard(AgentConfig config) throws IOException {
-        GuardMemory memory = GuardMemory.find(folder(config.dataDirectory()));
+        Path folder = folder(config.dataDirectory());
+        GuardMemory memory = GuardMemory.find(folder);
         GuardPage page = DeadlineFile.existing(memory.deadlines(), BootMark.ofKernel());
         ExecutorService threads = Executors.newCachedThreadPool(task -> {
             Thread thread = new Thread(task, "guest");
@@ -123,7 +125,14 @@ public final class GuardProcess {
                 CodeInMemory.ofGuard(restraint);
                 LOG.info("guards the guests of {}", config.node());
             });
+            threads.execute(() -> awaitAbandonment(memory, folder));
             while (!isTold && guard.isNeeded()) {
+                if (isAbandoned) {
+                    // No renewal arrives here any more. The agent starts a guard of its own when this one has ended.
+                    guard.release();
+                    LOG.info("ends: the agent keeps its deadlines in {}", folder);
+                    return;
+                }
                 page.setZeroAt(DeadlineFile.zeroAt(InstantSource.system(), System.nanoTime()));
                 LockSupport.parkNanos(ASK_EVERY.toNanos());
             }
@@ -138,6 +147,14 @@ public final class GuardProcess {
             threads.shutdownNow();
             LogSetup.flush();
             ended.countDown();
+        }
+    }
+
+    /** Runs on a thread of its own, because it reads from a disk that may hang. */
+    private void awaitAbandonment(GuardMemory memory, Path folder) {
+        while (!isAbandoned && !Thread.currentThread().isInterrupted()) {
+            LockSupport.parkNanos(ASK_EVERY.toNanos());
+            isAbandoned = memory.isAbandoned(folder);
         }
     }
 

@@ -18,6 +18,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
@@ -98,6 +100,21 @@ class GuardProcessTest {
 
         guard.destroyForcibly().onExit().join();
 
+        assertThat(Files.readString(device)).doesNotContain("V");
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void guardMakesWayWhenAnEarlierReleaseRenewsTheLeaseElsewhere() throws Exception {
+        awaitFed();
+
+        file = DeadlineFile.open(
+                GuardProcess.folder(folder.resolve("data")).resolve("deadlines"), new BootMark(file.boot()));
+        awaitFed();
+        leaseEndsIn(Duration.ofMinutes(5));
+
+        assertThat(guard.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS)).as(log()).isTrue();
+        assertThat(log()).contains("ends: the agent keeps its deadlines in");
         assertThat(Files.readString(device)).doesNotContain("V");
     }
 
