@@ -193,7 +193,7 @@ final class Agent implements AutoCloseable {
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 new ReportServer(node),
-                LeaseWiring.serve(config, lease.localVoter(), networks, tls, reasons, closing),
+                LeaseWiring.serve(config, lease, networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 new HostServer(node)));
         if (!config.isWitness()) {

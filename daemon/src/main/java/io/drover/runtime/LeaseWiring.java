@@ -126,14 +126,18 @@ final class LeaseWiring {
     /** Serves the voter in the host's further networks, and returns its service for the agent's own port. */
     static LeaseServer serve(
             AgentConfig config,
-            LocalVoter voter,
+            LeaseParts lease,
             HostNetworks networks,
             Optional<NodeTls> tls,
             Log log,
             Closing closing) {
         List<String> further = new CopyOnWriteArrayList<>();
         LeaseServer server = new LeaseServer(
-                voter, config.cluster(), () -> new VoterCalls.Sender(config.node(), further), InstantSource.system());
+                lease.localVoter(),
+                config.cluster(),
+                () -> new VoterCalls.Sender(
+                        config.node(), further, lease.keeper().furtherPaths()),
+                InstantSource.system());
         boolean listensEverywhere = AgentConfig.WILDCARDS.contains(
                 OwnName.listeningFor(config.grpc().host()));
         Set<String> main = OwnName.addressesOf(config.advertisedGrpc().host());

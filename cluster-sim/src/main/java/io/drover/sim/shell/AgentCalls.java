@@ -67,7 +67,8 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                         other.machine().id(),
                                         cluster.network()
                                                 .furtherAddresses(
-                                                        other.machine().id())))),
+                                                        other.machine().id()),
+                                        other.lease().keeper().furtherPaths()))),
                         (Renewed renewed) -> answer.complete(sabotaged(renewed)));
         return sabotaged(address + request.incarnation(), answer);
     }

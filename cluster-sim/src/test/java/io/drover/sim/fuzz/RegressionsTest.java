@@ -38,6 +38,13 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "new-voter-in-the-second-network.yaml",
+                    new PlantedMistake(
+                            "only a voter itself names its further addresses",
+                            "node.lease.VoterPaths",
+                            "from.ifPresent(sender -> sender.otherVoters().forEach(this::heardOf));",
+                            "")),
+            Map.entry(
                     "group-with-a-member-that-waits.yaml",
                     new PlantedMistake(
                             "a group is only joined if none of it waits",

@@ -289,6 +289,11 @@ public final class LeaseKeeper {
         return renewals.brokenPaths();
     }
 
+    /** Returns where voters have answered in further networks. */
+    public List<VoterPath> furtherPaths() {
+        return renewals.furtherPaths();
+    }
+
     /** Returns the voters whose promises count. */
     public VoterSet voters() {
         return kept.voters();

@@ -63,6 +63,11 @@ final class RenewalCalls {
         return paths.broken();
     }
 
+    /** See {@link LeaseKeeper#furtherPaths}. Thread-safe. */
+    List<VoterPath> furtherPaths() {
+        return paths.further();
+    }
+
     /**
      * Asks one voter for a promise, over every network that the two share. The listener gets each answer, and the time of
      * asking in nanoseconds.
@@ -86,9 +91,7 @@ final class RenewalCalls {
         }
         paths.keepOnly(asking.voters().members());
         Duration expected = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
-        for (String address : access.address(voter)
-                .map(main -> paths.due(voter, main, sentAt))
-                .orElse(List.of())) {
+        for (String address : paths.due(voter, access.address(voter), sentAt)) {
             VoterPath way = new VoterPath(voter, address);
             loop.when(access.renewAt(address, request, expected), (renewed, failure) -> {
                 if (failure != null) {

@@ -15,7 +15,7 @@ import java.util.function.Predicate;
 
 /**
  * The ways to each voter, and which of them work. A voter has the address of its record, and names those in further
- * networks in its answers. Runs on the lease's loop.
+ * networks in its answers, for itself and for the other voters. Runs on the lease's loop.
  */
 final class VoterPaths {
     /** A path is broken after this many renewals in a row without an answer. */
@@ -26,7 +26,7 @@ final class VoterPaths {
 
     private final Map<NodeId, Map<String, Path>> byVoter = new TreeMap<>();
     private final Consumer<List<VoterPath>> onChange;
-    private List<VoterPath> further;
+    private volatile List<VoterPath> further;
     private volatile List<VoterPath> broken = List.of();
 
     /** What is known of one address. Times are when a request was sent, in nanoseconds. */
@@ -39,6 +39,10 @@ final class VoterPaths {
 
         boolean isProved() {
             return isMain || hasWorked;
+        }
+
+        boolean works() {
+            return answeredAt.isPresent() && missed < MISSED_MOST;
         }
     }
 
@@ -60,13 +64,12 @@ final class VoterPaths {
     /**
      * Returns the addresses at which to ask a voter now.
      *
-     * @param main the address of its record
+     * @param main the address of its record; empty if this node has not read that
      */
-    List<String> due(NodeId voter, String main, long now) {
+    List<String> due(NodeId voter, Optional<String> main, long now) {
         Map<String, Path> paths = of(voter);
-        paths.entrySet()
-                .removeIf(each -> each.getValue().isMain && !each.getKey().equals(main));
-        paths.computeIfAbsent(main, unused -> new Path()).isMain = true;
+        paths.entrySet().removeIf(each -> each.getValue().isMain && !main.equals(Optional.of(each.getKey())));
+        main.ifPresent(address -> paths.computeIfAbsent(address, unused -> new Path()).isMain = true);
         List<String> due = new ArrayList<>();
         paths.forEach((address, path) -> {
             if (path.isProved()
@@ -97,10 +100,19 @@ final class VoterPaths {
         List<String> named = from.map(VoterCalls.Sender::furtherAddresses).orElse(List.of());
         isNews |= paths.entrySet().removeIf(each -> !each.getValue().isMain && !named.contains(each.getKey()));
         named.forEach(address -> paths.computeIfAbsent(address, unused -> new Path()));
+        from.ifPresent(sender -> sender.otherVoters().forEach(this::heardOf));
         if (isNews) {
             list();
         }
         return true;
+    }
+
+    /** A node whose first network is down cannot ask a new voter for its further addresses. */
+    private void heardOf(VoterPath way) {
+        Map<String, Path> paths = byVoter.get(way.voter());
+        if (paths != null && paths.values().stream().noneMatch(Path::works)) {
+            paths.computeIfAbsent(way.address(), unused -> new Path());
+        }
     }
 
     /** Notes that a request got no answer. */
@@ -135,6 +147,11 @@ final class VoterPaths {
             }
         }));
         return List.copyOf(all);
+    }
+
+    /** Returns the paths in further networks that have worked. Thread-safe. */
+    List<VoterPath> further() {
+        return further;
     }
 
     /** Returns the paths that should work and do not. Thread-safe. */

@@ -1,6 +1,7 @@
 package io.drover.node.port;
 
 import io.drover.model.NodeId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
@@ -90,8 +91,9 @@ public interface VoterCalls {
      * The voter that has answered a renewal.
      *
      * @param furtherAddresses its host:port in each further network that it shares with this node
+     * @param otherVoters where other voters have answered it in those networks
      */
-    record Sender(NodeId voter, List<String> furtherAddresses) {}
+    record Sender(NodeId voter, List<String> furtherAddresses, List<VoterPath> otherVoters) {}
 
     /**
      * The answer to an announcement.

@@ -2,6 +2,7 @@ package io.drover.transport.lease;
 
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.model.NodeId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.port.VoterCalls;
 import io.drover.platform.messages.Times;
@@ -73,9 +74,13 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
     private Optional<Sender> sender(RenewResponse response) {
         List<String> shared =
                 response.getFurtherAddressesList().stream().filter(isShared).toList();
+        List<VoterPath> others = response.getOtherVotersList().stream()
+                .filter(path -> isShared.test(path.getAddress()))
+                .map(path -> new VoterPath(new NodeId(path.getVoter()), path.getAddress()))
+                .toList();
         return response.getVoter().isEmpty()
                 ? Optional.empty()
-                : Optional.of(new Sender(new NodeId(response.getVoter()), shared));
+                : Optional.of(new Sender(new NodeId(response.getVoter()), shared, others));
     }
 
     @Override

@@ -71,11 +71,16 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
     }
 
     private RenewResponse toProto(Renewal renewal) {
+        VoterCalls.Sender sender = self.get();
         RenewResponse.Builder response = RenewResponse.newBuilder()
                 .setVoterSetVersion(renewal.votersVersion())
                 .setClock(Times.toProto(clock.instant()))
-                .setVoter(self.get().voter().value())
-                .addAllFurtherAddresses(self.get().furtherAddresses());
+                .setVoter(sender.voter().value())
+                .addAllFurtherAddresses(sender.furtherAddresses());
+        sender.otherVoters()
+                .forEach(path -> response.addOtherVotersBuilder()
+                        .setVoter(path.voter().value())
+                        .setAddress(path.address()));
         LeaseVoter.Answer answer = renewal.answer();
         if (answer instanceof LeaseVoter.Answer.Granted) {
             response.setGranted(true).setDuration(Times.toProto(renewal.promised()));

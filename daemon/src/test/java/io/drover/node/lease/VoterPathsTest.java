@@ -17,16 +17,17 @@ class VoterPathsTest {
     private static final NodeId VOTER = new NodeId("hv2");
     private static final VoterPath MAIN = new VoterPath(VOTER, "10.0.0.2:7443");
     private static final VoterPath FURTHER = new VoterPath(VOTER, "10.0.1.2:7443");
+    private static final VoterPath OF_A_NEW_VOTER = new VoterPath(new NodeId("hv4"), "10.0.1.4:7443");
 
     private final List<List<VoterPath>> kept = new ArrayList<>();
     private final VoterPaths paths = new VoterPaths(List.of(), kept::add);
 
     private static Optional<VoterCalls.Sender> from(NodeId voter) {
-        return Optional.of(new VoterCalls.Sender(voter, List.of(FURTHER.address())));
+        return Optional.of(new VoterCalls.Sender(voter, List.of(FURTHER.address()), List.of(OF_A_NEW_VOTER)));
     }
 
     private List<String> due(long now) {
-        return paths.due(VOTER, MAIN.address(), now);
+        return paths.due(VOTER, Optional.of(MAIN.address()), now);
     }
 
     @BeforeEach
@@ -65,5 +66,15 @@ class VoterPathsTest {
         LongStream.range(5, 9).forEach(late -> paths.missed(FURTHER, late * SECOND));
 
         assertThat(paths.broken()).isEmpty();
+    }
+
+    @Test
+    void aNewVoterIsFoundThroughAnotherOne() {
+        NodeId added = OF_A_NEW_VOTER.voter();
+        assertThat(paths.due(added, Optional.empty(), SECOND)).isEmpty();
+
+        paths.answered(FURTHER, SECOND, from(VOTER));
+
+        assertThat(paths.due(added, Optional.empty(), 2 * SECOND)).containsExactly(OF_A_NEW_VOTER.address());
     }
 }

@@ -9,6 +9,7 @@ import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.port.VoterCalls;
@@ -40,6 +41,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class LeaseServiceTest {
+    private static final VoterCalls.Sender SENDER = new VoterCalls.Sender(
+            new NodeId("voter"),
+            List.of("10.1.0.2:7443"),
+            List.of(new VoterPath(new NodeId("other"), "10.1.0.3:7443")));
     private static final NodeId A = new NodeId("a");
     private static final NodeId B = new NodeId("b");
     private static final VoterSet FIRST = VoterSet.NONE.with(A);
@@ -78,11 +83,7 @@ class LeaseServiceTest {
         return Channels.accept(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
                 .executor(executor)
-                .addService(new LeaseServer(
-                        localVoter,
-                        "prod",
-                        () -> new VoterCalls.Sender(new NodeId("voter"), List.of("10.1.0.2:7443")),
-                        InstantSource.fixed(NOON)))
+                .addService(new LeaseServer(localVoter, "prod", () -> SENDER, InstantSource.fixed(NOON)))
                 .build()
                 .start();
     }
@@ -221,7 +222,7 @@ class LeaseServiceTest {
 
     @Test
     void aVoterSaysWhoItIsAndAnswersOnlyItsOwnCluster() throws Exception {
-        assertThat(renew(1, 0).from()).contains(new VoterCalls.Sender(new NodeId("voter"), List.of("10.1.0.2:7443")));
+        assertThat(renew(1, 0).from()).contains(SENDER);
 
         try (LeaseClient stranger = new LeaseClient(Channels::new, "test", address -> true)) {
             assertThatThrownBy(() -> get(stranger.renew(address(), REQUEST, DEADLINE)))
