@@ -38,6 +38,27 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "voters-grow-past-a-joiner.yaml",
+                    new PlantedMistake(
+                            "a node that was away is still away",
+                            "engine.coordinator.failover.Voters",
+                            "countedAsAway(round.view()),",
+                            "Set.of(),")),
+            Map.entry(
+                    "transfer-after-its-attempt.yaml",
+                    new PlantedMistake(
+                            "a late transfer runs on",
+                            "engine.agent.VmReconciler",
+                            "core.now.isBefore(vm.mayBeSentUntil)",
+                            "false")),
+            Map.entry(
+                    "prepared-after-it-has-run.yaml",
+                    new PlantedMistake(
+                            "an incomplete copy proves that the guest has not run",
+                            "engine.agent.ActionResults",
+                            " && vm.is(GuestState.ARRIVED)",
+                            "")),
+            Map.entry(
                     "new-voter-in-the-second-network.yaml",
                     new PlantedMistake(
                             "only a voter itself names its further addresses",

@@ -114,8 +114,11 @@ final class ActionResults {
             }
             case FORGET -> vm.seen = null;
             case RECOVERY_DESTROY -> {
+                // An incomplete copy proves nothing: a late call may have prepared it after the guest had run here.
+                if (vm.attempt != null && vm.is(GuestState.ARRIVED)) {
+                    vm.attempt = vm.attempt.destroyed();
+                }
                 vm.seen = null;
-                vm.attempt = vm.attempt == null ? null : vm.attempt.destroyed();
             }
             case HAND_OVER, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
                 /* A look will tell. */

@@ -167,12 +167,16 @@ final class TrackedVm {
     /** An attempt whose source is proved gone. */
     LocalGuest.@Nullable Attempt withoutSource;
 
+    /** Until this time, a call of an attempt that was taken back may still begin a transfer. */
+    Instant mayBeSentUntil = Instant.MIN;
+
     /**
      * The state of the current migration attempt.
      *
      * @param isOld the attempt predates this process, or its session has ended
      * @param since when this process first saw it
-     * @param hasDestroyed this process destroyed the copy that the attempt brought here, or its session has ended
+     * @param hasDestroyed this process destroyed the complete copy that the attempt brought here, or its session has
+     *     ended
      */
     record Try(OperationId operation, int number, boolean isOld, Instant since, boolean hasDestroyed) {
         boolean is(Phase.Migrating migrating) {

@@ -37,7 +37,7 @@ import java.util.Optional;
  *   <tr><td>incomplete, or complete</td><td>destroy it, ask again: the source may run the guest. With an atomic
  *   hypervisor only after {@link #OFFER_TIMEOUT}, as the guest may be about to run</td></tr>
  *   <tr><td>nothing</td><td>leave the note, but only when the attempt was there at this agent's start or no offer came
- *   for {@link #OFFER_TIMEOUT}; in the first case, unless the copy was destroyed by this process, as {@link
+ *   for {@link #OFFER_TIMEOUT}; in the first case, unless this process destroyed a complete copy, as {@link
  *   MigrationResult.Outcome#LOST}, because a host that was rebooted has lost what ran on it</td></tr>
  * </table>
  */
@@ -58,7 +58,7 @@ public final class Recovery {
      *     must not predate the join; a read on the session that wrote the join never does
      * @param waited how long this agent has known of the attempt; {@link #OFFER_TIMEOUT} once its source is gone
      * @param isAtomic whether the hypervisors resume the guest on the target by themselves
-     * @param hasDestroyed whether this process destroyed the copy received in this attempt after a {@link Destroy}
+     * @param hasDestroyed whether this process destroyed the complete copy of this attempt after a {@link Destroy}
      *     verdict, which shows that the copy never ran; false if the caller does not know
      */
     public record Situation(

@@ -344,11 +344,11 @@ abstract class WorldSide {
         isRecovering = true;
         int of = life;
         acts.add(() -> {
-            boolean wasThere = guest().isPresent();
+            boolean wasComplete = guest().equals(Optional.of(GuestState.ARRIVED));
             act(act);
             if (of == life) {
                 isRecovering = false;
-                hasDestroyed |= act == GuestAct.DISCARD && wasThere && guest().isEmpty();
+                hasDestroyed |= act == GuestAct.DISCARD && wasComplete && guest().isEmpty();
             }
         });
     }
