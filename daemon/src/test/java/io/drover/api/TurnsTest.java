@@ -24,7 +24,7 @@ class TurnsTest {
         slow.completeExceptionally(new IllegalStateException("broken"));
 
         assertThat(second.get(30, TimeUnit.SECONDS)).isEqualTo(1);
-        assertThat(first).isCompletedExceptionally();
+        assertThat(first).failsWithin(30, TimeUnit.SECONDS).withThrowableThat().withMessageContaining("broken");
     }
 
     @Test

@@ -39,6 +39,18 @@ final class DiskFiles {
         return node;
     }
 
+    /**
+     * Describes a copy that a running guest is to switch to. A raw one is opened as a plain file: QEMU 7.2 lets the
+     * guest's waiting writes go before the raw driver may write, and then aborts.
+     */
+    static ObjectNode nodeToSwitchTo(String name, DiskSpec disk) {
+        ObjectNode node = node(name, disk);
+        if (driver(disk).equals("raw")) {
+            node.setAll((ObjectNode) node.remove("file"));
+        }
+        return node;
+    }
+
     /** Returns QEMU's name of a disk's format. */
     static String driver(DiskSpec disk) {
         return disk.isUefiVariables() ? "raw" : disk.format();

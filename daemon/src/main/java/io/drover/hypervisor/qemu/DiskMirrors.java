@@ -62,10 +62,16 @@ final class DiskMirrors {
                         .put("auto-dismiss", false));
     }
 
+    /** A raw disk that has moved before is open as a plain file. */
     private Optional<String> nodeOf(DiskSpec disk) {
+        String driver = DiskFiles.driver(disk);
+        return nodeOf(disk, driver).or(() -> driver.equals("raw") ? nodeOf(disk, "file") : Optional.empty());
+    }
+
+    private Optional<String> nodeOf(DiskSpec disk, String driver) {
         for (JsonNode node : guest.blockNodes()) {
             if (node.path("file").asText().equals(disk.path())
-                    && node.path("drv").asText().equals(DiskFiles.driver(disk))) {
+                    && node.path("drv").asText().equals(driver)) {
                 return Optional.of(node.path("node-name").asText());
             }
         }

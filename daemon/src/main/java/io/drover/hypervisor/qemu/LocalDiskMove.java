@@ -85,7 +85,7 @@ final class LocalDiskMove implements LiveMigration.Outgoing, Runnable {
         try {
             for (DiskCopy move : moves) {
                 copies.begin(spec, move);
-                mirrors.start(move, DiskFiles.node(move.id(), move.copy()), 0);
+                mirrors.start(move, DiskFiles.nodeToSwitchTo(move.id(), move.copy()), 0);
             }
             awaitCopies();
             mirrors.freeze();

@@ -136,10 +136,10 @@ final class QemuGuest {
     private static Map<String, Long> sizesOf(JsonNode nodes) {
         Map<String, Long> sizes = new HashMap<>();
         for (JsonNode node : nodes) {
-            if (!node.path("drv").asText().equals("file")) {
-                sizes.put(
-                        node.path("file").asText(),
-                        node.path("image").path("virtual-size").asLong());
+            String file = node.path("file").asText();
+            // The format's size counts, unless the disk is open as a plain file.
+            if (!node.path("drv").asText().equals("file") || !sizes.containsKey(file)) {
+                sizes.put(file, node.path("image").path("virtual-size").asLong());
             }
         }
         return sizes;

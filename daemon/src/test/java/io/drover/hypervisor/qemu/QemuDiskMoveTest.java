@@ -124,11 +124,29 @@ class QemuDiskMoveTest {
     @ValueSource(strings = {"raw", "qcow2"})
     void diskMovesUnderAGuestThatStays(String format) throws Exception {
         start(format);
-        assertThat(moveOnHost().kind()).isEqualTo("moved");
+        StorageRecord.Outcome outcome = moveOnHost();
+        assertThat(outcome.kind()).as("%s", outcome).isEqualTo("moved");
 
         assertThat(hosts.host("a").guests().get(0).devices().orElseThrow().applyTo(vm))
                 .isEqualTo(vm.movedTo(plan));
         assertWhole("a", vm.movedTo(plan));
+    }
+
+    /** Only now and then does a write of the guest wait at the moment of the switch. */
+    @Test
+    void aRawDiskMovesAgainAndAgainAndThenToAnotherHost() throws Exception {
+        start("raw");
+        for (int i = 0; i < 20; i++) {
+            plan = new StoragePlan(folder.resolve("disks/" + i).toString(), new TreeMap<>());
+            StorageRecord.Outcome outcome = moveOnHost();
+            assertThat(outcome.kind()).as("%s", outcome).isEqualTo("moved");
+            vm = vm.movedTo(plan);
+            hosts.host("a").leftovers().forEach(left -> left.settle().accept(Optional.of(vm)));
+        }
+        plan = new StoragePlan(folder.resolve("disks/last").toString(), new TreeMap<>());
+
+        assertThat(hosts.move(vm, "a", "b", plan).await().bytes()).isGreaterThan(SIZE / 2);
+        assertWhole("b", vm.movedTo(plan));
     }
 
     @Test
