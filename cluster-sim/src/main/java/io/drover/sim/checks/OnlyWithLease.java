@@ -1,14 +1,11 @@
 package io.drover.sim.checks;
 
 import io.drover.engine.guard.Deadlines;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -24,16 +21,11 @@ final class OnlyWithLease extends Invariant {
     /** When each node was last seen holding a lease, in virtual time. */
     private final Map<NodeId, Long> lastHeld = new HashMap<>();
 
-    /** The latest expiry each node has relied on since its host booted, by its own clock. */
-    private final Map<NodeId, Long> latestEnds = new HashMap<>();
-
     /** Each node's deadline when it was last looked at, by its own clock. */
     private final Map<NodeId, Long> lastEnds = new HashMap<>();
 
     /** When each node's deadline last moved forward, in virtual time. */
     private final Map<NodeId, Long> renewedAt = new HashMap<>();
-
-    private boolean areLengthsChanged;
 
     OnlyWithLease(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("only with a lease", cluster, report);
@@ -45,28 +37,10 @@ final class OnlyWithLease extends Invariant {
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         if (isExecuting && !isUnforeseen && executions.isLeased(vm)) {
-            long over = Math.min(over(host), promisesOver(host));
+            long over = over(host);
             if (over > killTime) {
                 broken(vm + " begins on " + host + " (" + why + "), whose lease ended " + over / 1_000_000 + " ms ago");
             }
-        }
-    }
-
-    /**
-     * Returns the time since the promises a node held before leases were shortened expired. A call to start a guest may
-     * be in flight when the node learns of the change; no other node may start the guest until they expire.
-     */
-    private long promisesOver(NodeId host) {
-        Long end = latestEnds.get(host);
-        return areLengthsChanged && end != null ? cluster.machine(host).clock().read() - end : Long.MAX_VALUE;
-    }
-
-    @Override
-    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
-        for (Ensemble.Changed change : changed) {
-            areLengthsChanged |= change.before() instanceof ClusterSettings before
-                    && change.after() instanceof ClusterSettings after
-                    && !before.lease().equals(after.lease());
         }
     }
 
@@ -127,17 +101,15 @@ final class OnlyWithLease extends Invariant {
 
     /**
      * Returns how long ago a node's lease expired by its own clock, or a negative value if it has not. A node may find
-     * that its lease ends earlier than it thought, because leases are now shorter or because it needs longer to
+     * that its lease ends earlier than it thought, because it needs longer to
      * self-fence. It can only begin self-fencing from then on, and the promises themselves last longer.
      */
     private long over(NodeId host) {
         Machine machine = cluster.machine(host);
         Optional<Long> killAt = machine.page().read().map(Deadlines::killAt);
         if (killAt.isEmpty()) {
-            latestEnds.remove(host);
             return Long.MAX_VALUE;
         }
-        latestEnds.merge(host, killAt.get(), Math::max);
         Long before = lastEnds.put(host, killAt.get());
         if (before == null || killAt.get() > before) {
             renewedAt.put(host, cluster.world().kernel().now());

@@ -196,17 +196,18 @@ final class HistoryGenerator {
             vms.add(vm);
             guests.add(new ClusterPlan.Vm(vm, Optional.of(nodes.get(dice.below(count))), dice.chance(0.9)));
         }
-        boolean hasRegistrations =
-                profile == Profile.OUTSIDER || dice.of("registrations").chance(0.3);
+        // Hyper-V has both registrations and an atomic switch-over. QEMU has neither.
+        boolean isLikeHyperv =
+                profile == Profile.OUTSIDER || dice.of("switch-over").chance(0.5);
         return new ClusterPlan(
                 all,
                 guests,
                 settings(),
                 ClusterPlan.usualServers(count),
                 DRIFT_PPM,
-                hasRegistrations,
+                isLikeHyperv,
                 Optional.empty(),
-                profile == Profile.OUTSIDER || dice.of("switch-over").chance(0.5),
+                isLikeHyperv,
                 dice.of("networks").chance(0.15));
     }
 

@@ -131,12 +131,13 @@ public final class GuestTransfers {
 
     /** Starts sending a guest without changing its state. The listener receives progress and the outcome. */
     public void send(Program caller, VmId vm, Machine target, SendOptions options, SendListener listener, Done done) {
+        SimMigration.Call call = new SimMigration.Call(caller, caller.life(), host.kernel.now(), listener);
         calls.callOn(vm, caller, calls.quickTime(), done, () -> {
             Guest guest = host.guests.get(vm);
             if (guest == null || !guest.holdsDisks() || guest.sending != null || !guest.busyWith.isEmpty()) {
                 return SimHypervisor.failure(Kind.REFUSED, "cannot send VM '" + vm + "' from " + host.self);
             }
-            guest.sending = new SimMigration(host, guest, target, options, caller, listener);
+            guest.sending = new SimMigration(host, guest, target, options, call);
             guest.sending.begin();
             return Optional.empty();
         });

@@ -17,6 +17,9 @@ public final class Outsider {
     /** Ends the reason for every change that the outsider makes. */
     private static final String BY_HAND = " by hand";
 
+    /** A migration whose caller has died or given up before it began is nobody's, like a move by hand. */
+    static final String ARRIVES_LATE = "has arrived by a late call";
+
     private static final long MOVE_FASTEST = 200_000_000L;
     private static final long MOVE_SLOWEST = 5_000_000_000L;
 
@@ -40,9 +43,9 @@ public final class Outsider {
         this.dice = dice;
     }
 
-    /** Returns whether a guest has changed for this reason because the outsider changed it. */
+    /** Returns whether a guest has changed for this reason because of somebody that no agent knows of. */
     public static boolean isCause(String why) {
-        return why.endsWith(BY_HAND);
+        return why.endsWith(BY_HAND) || why.equals(ARRIVES_LATE);
     }
 
     public void press(VmId vm, Button button) {

@@ -30,9 +30,9 @@ final class SimMigration {
     private final Machine target;
     private final SendOptions options;
     private final long bytesPerMilli;
-    private final Program caller;
-    private final int callerLife;
+    private final Call call;
     private final SendListener listener;
+    private final boolean isBegunLate;
     private final long begun;
     private Optional<SharedLinks.Transfer> shared = Optional.empty();
     private long left;
@@ -41,13 +41,10 @@ final class SimMigration {
     private boolean isOver;
     private boolean isFailing;
 
-    SimMigration(
-            SimHypervisor source,
-            Guest guest,
-            Machine target,
-            SendOptions options,
-            Program caller,
-            SendListener listener) {
+    /** Who asked for the migration, in which of its lives, and when in virtual time. */
+    record Call(Program caller, int life, long at, SendListener listener) {}
+
+    SimMigration(SimHypervisor source, Guest guest, Machine target, SendOptions options, Call call) {
         this.source = source;
         this.guest = guest;
         this.target = target;
@@ -55,9 +52,9 @@ final class SimMigration {
         long limit = options.bandwidth() == 0 ? Long.MAX_VALUE : Math.max(1, options.bandwidth() / MILLIS_PER_SECOND);
         this.bytesPerMilli = Math.min(BYTES_PER_MILLI, limit);
         this.isHeld = guest.state == GuestState.PAUSED;
-        this.caller = caller;
-        this.callerLife = caller.life();
-        this.listener = listener;
+        this.call = call;
+        this.listener = call.listener();
+        this.isBegunLate = call.caller().life() != call.life() || source.calls().isLate(call.at());
         this.begun = source.kernel.now();
         this.left = guest.spec.memory();
     }
@@ -80,7 +77,7 @@ final class SimMigration {
     }
 
     private void tell(Runnable message) {
-        caller.run(callerLife, message);
+        call.caller().run(call.life(), message);
     }
 
     private boolean isLinked() {
@@ -188,7 +185,8 @@ final class SimMigration {
         SimHypervisor there = target.hypervisor();
         // The source decided this when it began, and no agent can stop it now. The guard has to.
         boolean isLate = target.isLeaseOver();
-        if (there.execute(copy.spec, copy, "has arrived", isLate).isPresent()) {
+        String why = isBegunLate ? Outsider.ARRIVES_LATE : "has arrived";
+        if (there.execute(copy.spec, copy, why, isLate).isPresent()) {
             there.remove(copy, "is lost on its way");
         } else if (isHeld) {
             there.become(copy, GuestState.PAUSED, "arrives paused");

@@ -47,9 +47,23 @@ class RegressionsTest {
             Map.entry(
                     "transfer-after-its-attempt.yaml",
                     new PlantedMistake(
-                            "a late transfer runs on",
-                            "engine.agent.VmReconciler",
-                            "core.now.isBefore(vm.mayBeSentUntil)",
+                            "a guest that arrives late is turned off",
+                            "engine.migration.TargetMigration",
+                            "leave();",
+                            "turnOff();")),
+            Map.entry(
+                    "paused-transfer-after-its-attempt.yaml",
+                    new PlantedMistake(
+                            "a guest that arrives late is a copy that was left behind",
+                            "engine.agent.OutsideActs",
+                            "before.state() == GuestState.INCOMING &&",
+                            "false &&")),
+            Map.entry(
+                    "lease-shortened-without-voters.yaml",
+                    new PlantedMistake(
+                            "shorter terms cut the lease that is held",
+                            "engine.lease.LeaseHolder",
+                            "next.duration().compareTo(terms.duration()) < 0",
                             "false")),
             Map.entry(
                     "prepared-after-it-has-run.yaml",

@@ -53,6 +53,10 @@ final class OutsideActs {
         } else if (!before.state().isInMemory() && now.state().isInMemory()) {
             vm.origin = vm.origin == Origin.ARRIVED ? Origin.ARRIVED : Origin.UNKNOWN;
             vm.appearedAt = core.lastId();
+        } else if (before.state() == GuestState.INCOMING && (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED))) {
+            // Its attempt may be over: a hypervisor can begin a transfer long after the call.
+            vm.origin = Origin.ARRIVED;
+            vm.appearedAt = core.lastId();
         }
         if (before == null || now == null || before.state() != now.state()) {
             vm.changedAt = core.lastId();

@@ -9,9 +9,6 @@ import java.time.Duration;
 
 /** Starts migrations, and applies the {@link Recovery} rules to those with no session here. */
 final class Recoveries {
-    /** How long a call may wait in the hypervisor after its caller has gone. */
-    private static final Duration LATE_CALL = Duration.ofMinutes(1);
-
     private final CoreState core;
     private final Actions actions;
 
@@ -51,18 +48,10 @@ final class Recoveries {
             if (vm.is(GuestState.PAUSED) && !situation.isNew()) {
                 core.pausedByMigration(vm);
             }
-            if (core.isAtomic && !situation.isNew() && isSource(seen)) {
-                vm.mayBeSentUntil = core.in(LATE_CALL);
-            }
             actions.recover(vm, seen, write);
         } else {
             vm.isWaiting = true;
         }
-    }
-
-    private boolean isSource(SeenVm seen) {
-        return seen.record().phase() instanceof Phase.Migrating migrating
-                && migrating.source().equals(core.self);
     }
 
     private boolean isAllowed(SeenVm seen, Recovery.Write write) {

@@ -167,9 +167,6 @@ final class TrackedVm {
     /** An attempt whose source is proved gone. */
     LocalGuest.@Nullable Attempt withoutSource;
 
-    /** Until this time, a call of an attempt that was taken back may still begin a transfer. */
-    Instant mayBeSentUntil = Instant.MIN;
-
     /**
      * The state of the current migration attempt.
      *

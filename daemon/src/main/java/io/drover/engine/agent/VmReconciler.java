@@ -89,11 +89,6 @@ final class VmReconciler {
         vm.awaitsClearance = false;
         followIfLeaving(vm, seen);
         Optional<Duty> duty = duty(vm, seen);
-        if (isSentByALateCall(vm, seen)
-                && duty.filter(Duty.Store.class::isInstance).isEmpty()) {
-            actions.call(vm, PendingAction.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
-            return;
-        }
         if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
                 && (vm.isOff() || vm.is(GuestState.SAVED))
                 && core.now.isBefore(offIsSureFrom)) {
@@ -109,15 +104,6 @@ final class VmReconciler {
                     }
                     actions.perform(vm, seen, due);
                 });
-    }
-
-    /** An atomic hypervisor would finish such a transfer by itself, and run the guest where no record has it. */
-    private boolean isSentByALateCall(TrackedVm vm, SeenVm seen) {
-        return core.now.isBefore(vm.mayBeSentUntil)
-                && core.isPlacedHere(seen)
-                && !vm.hasSession
-                && vm.seen != null
-                && vm.seen.isSending();
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */

@@ -52,7 +52,7 @@ public final class LeaseHolder {
     private long endsAt;
     private boolean hasDeadline;
 
-    /** Whether a majority of an earlier voter set promised until {@link #earlierEndsAt}. */
+    /** Whether a majority of an earlier voter set, or under earlier terms, promised until {@link #earlierEndsAt}. */
     private boolean hasEarlier;
 
     private long earlierEndsAt;
@@ -76,8 +76,15 @@ public final class LeaseHolder {
         this.room = room();
     }
 
-    /** Changes the terms. They also apply to existing promises, but never beyond the promised length. */
+    /**
+     * Changes the terms. They also apply to existing promises, but never beyond the promised length. Shorter terms
+     * leave the present deadline standing: the voters keep their promises, and a deadline that jumped into the past
+     * would leave no time to pause guests.
+     */
     public void termsAre(LeaseTerms next) {
+        if (next.duration().compareTo(terms.duration()) < 0) {
+            keepDeadline();
+        }
         terms = next;
         Duration wanted = wanted();
         lengthNanos = lengthOf(wanted);
@@ -135,12 +142,17 @@ public final class LeaseHolder {
      */
     public void learned(VoterSet found) {
         if (found.version() > voters.version()) {
-            hasEarlier = hasDeadline && found.era() == voters.era();
-            earlierEndsAt = endsAt;
-            earlierVersion = votersVersion;
+            keepDeadline();
+            hasEarlier &= found.era() == voters.era();
             voters = found;
             count();
         }
+    }
+
+    private void keepDeadline() {
+        hasEarlier = hasDeadline;
+        earlierEndsAt = endsAt;
+        earlierVersion = votersVersion;
     }
 
     /**

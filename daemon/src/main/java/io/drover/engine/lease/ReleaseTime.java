@@ -60,7 +60,8 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
      * @param room the time the promise leaves for self-fencing
      */
     Duration early(LeaseTerms terms, Duration room) {
-        return TimeOrder.shorter(overrun(terms), room.minus(terms.pauseBefore()));
+        // The shortest leases leave no room at all, and the deadline must not come after the promise has expired.
+        return TimeOrder.longer(Duration.ZERO, TimeOrder.shorter(overrun(terms), room.minus(terms.pauseBefore())));
     }
 
     /**

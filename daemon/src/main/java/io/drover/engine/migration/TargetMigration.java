@@ -27,7 +27,7 @@ import java.util.Optional;
  *       blackout. A failed resume leads to {@code LOOKING}: a guest that runs anyway is committed, and any other is
  *       discarded.
  *   <li>{@link State#COMMITTING}, which writes only under the lease: to {@code FINISHED} once the record names this
- *       node; to {@code TURNING_OFF} if it names another. A guest that has not run yet goes to {@code RESUMING} or
+ *       node; to {@code TURNING_OFF} if it names another, but to {@code FINISHED} with an atomic hypervisor. A guest that has not run yet goes to {@code RESUMING} or
  *       {@code DISCARDING} instead.
  *   <li>{@link State#DISCARDING}: to {@code TELLING} if the stream is open, otherwise to {@code NOTING}.
  *   <li>{@link State#TELLING}, after sending TargetFailed: to {@code NOTING} when the stream ends.
@@ -381,6 +381,8 @@ public final class TargetMigration extends MigrationSide {
             commitArrival();
         } else if (attempt.isWon(record)) {
             arrived();
+        } else if (terms.isAtomic()) {
+            leave();
         } else {
             turnOff();
         }
@@ -427,6 +429,16 @@ public final class TargetMigration extends MigrationSide {
             act(new MigrationAction.SendCommitted(record.generation()));
         }
         finish(moved());
+    }
+
+    /**
+     * The hypervisor may have begun the transfer late, after the source had taken the VM back. Then this is the only
+     * copy. The agent treats it like a guest that somebody has moved here.
+     */
+    private void leave() {
+        String text = "the guest has come to " + attempt.self() + " although the record says " + record.phase();
+        tell(Severity.WARNING, text);
+        finish(attempt.notMoved(AttemptFailure.failed(text, "")));
     }
 
     private void turnOff() {

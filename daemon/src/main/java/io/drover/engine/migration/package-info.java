@@ -40,6 +40,8 @@
  * <p>With an {@code ATOMIC} hypervisor the message gives no right: the guest runs at the target as soon as it is
  * complete, and whoever sees it running commits. A guest that neither side has in the end is taken back by the source as
  * {@code LOST}, after checking whether it is there after all, and restarts from its disks; such a move is not made again.
+ * Such a hypervisor may also begin a transfer after the source has taken the VM back. The record then follows the
+ * guest, as it does when a person moves it.
  *
  * <p>What happens to a migration when a side dies:
  *

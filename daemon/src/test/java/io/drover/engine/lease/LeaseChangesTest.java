@@ -31,12 +31,16 @@ class LeaseChangesTest {
     private final LeaseVoter voter = new LeaseVoter(A, TERMS, VoterMemory.EMPTY.knowing(THREE), -10 * LEASE);
 
     @Test
-    void nodeCountsByTheShorterLengthFromTheMomentItHearsOfIt() {
+    void nodeKeepsItsDeadlineAndCountsLaterPromisesByTheShorterLength() {
         holder.granted(A, 0);
         holder.granted(B, 0);
+        long promised = holder.endsAt();
         holder.termsAre(SHORTER);
-        assertThat(holder.hasDeadline()).isTrue();
-        assertThat(holder.endsAt()).isLessThanOrEqualTo(seconds(3));
+        assertThat(holder.endsAt()).isEqualTo(promised);
+
+        holder.granted(A, seconds(1), TERMS.duration());
+        holder.granted(B, seconds(1), TERMS.duration());
+        assertThat(holder.endsAt()).isBetween(seconds(3.9), seconds(4));
     }
 
     @Test

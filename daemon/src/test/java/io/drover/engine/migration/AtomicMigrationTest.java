@@ -52,6 +52,17 @@ class AtomicMigrationTest {
     }
 
     @Test
+    void anAtomicTargetLeavesAGuestRunningThatCameAfterTheSourceTookTheVmBack() {
+        Target target = new Target(true)
+                .on(new MigrationEvent.Prepared("b:1"))
+                .on(new MigrationEvent.StreamBroken("the other end is gone"))
+                .on(new MigrationEvent.RecordSeen(Fixture.TAKEN_BACK))
+                .on(seen(GuestState.RUNNING));
+
+        assertThat(target.last).singleElement().isInstanceOf(MigrationAction.Finish.class);
+    }
+
+    @Test
     void anAtomicTargetDoesNotClaimWhatDoesNotRun() {
         Target target =
                 new Target(true).on(new MigrationEvent.Prepared("b:1")).on(new MigrationEvent.StreamBroken("gone"));

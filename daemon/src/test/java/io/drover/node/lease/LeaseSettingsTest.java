@@ -82,9 +82,13 @@ class LeaseSettingsTest {
     }
 
     @Test
-    void guardIsToldAtOnceThatAShorterLeaseEndsEarlier() {
+    void guardKeepsItsDeadlineUntilRenewalsOfAShorterLeaseOvertakeIt() {
         LeaseTerms shorter = UsualTerms.lasting(Duration.ofSeconds(2));
+        long promised = page.read().orElseThrow().killAt();
         keeper.termsAre(shorter, shorter);
+        assertThat(page.read().orElseThrow().killAt()).isEqualTo(promised);
+
+        loop.pass(TERMS.duration());
 
         long end = page.read().orElseThrow().killAt();
         assertThat(Duration.ofNanos(end - loop.nanos())).isLessThanOrEqualTo(shorter.duration());

@@ -1,0 +1,17 @@
+# As in transfer-after-its-attempt, but the source pauses the guest for its lease while the late transfer runs.
+name: paused-transfer-after-its-attempt
+nodes: {count: 3}
+registrations: true
+atomicSwitchOver: true
+featureLevel: 5
+vms:
+  - {name: web, memory: 4GiB, owner: node1}
+timeline:
+  - {at: 10s, hangNextCall: {node: node1, for: 15s}, migrate: {vm: web, to: node2}}
+  - {at: 12s, process: {node: node1, action: restart}}
+  - {at: 24s, process: {node: node1, action: kill}}
+  - {at: 30s, process: {node: node1, action: restart}}
+until: 90s
+expect:
+  vms:
+    web: {node: node2, state: running, restarts: 0}
