@@ -17,7 +17,6 @@ import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
-import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
@@ -107,10 +106,7 @@ public final class ReportCodec {
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
-        report.brokenPaths()
-                .forEach(path -> message.addBrokenPathsBuilder()
-                        .setVoter(path.voter().value())
-                        .setAddress(path.address()));
+        message.addAllBrokenPaths(PolicyCodec.toProto(report.brokenPaths()));
         report.renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
         report.probes().forEach(probe -> message.addProbes(toProto(probe)));
         report.guests().forEach(guest -> message.addGuests(toProto(guest)));
@@ -198,7 +194,7 @@ public final class ReportCodec {
                 message.getKeepsSavedGuests(),
                 message.getTransport(),
                 message.getBrokenPathsList().stream()
-                        .map(path -> new VoterPath(new NodeId(path.getVoter()), path.getAddress()))
+                        .map(PolicyCodec::fromProto)
                         .toList(),
                 message.getLoginServersList(),
                 TraitsCodec.fromProto(message.getAbilities()),

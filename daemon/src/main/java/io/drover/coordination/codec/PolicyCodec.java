@@ -7,12 +7,14 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RuleScope;
 import io.drover.model.VmId;
+import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.VoterSetRecord;
 import java.util.Collection;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -114,5 +116,18 @@ public final class PolicyCodec {
         TreeSet<NodeId> nodes = new TreeSet<>();
         names.forEach(name -> nodes.add(new NodeId(name)));
         return nodes;
+    }
+
+    public static List<io.drover.proto.v1.VoterPath> toProto(List<VoterPath> paths) {
+        return paths.stream()
+                .map(path -> io.drover.proto.v1.VoterPath.newBuilder()
+                        .setVoter(path.voter().value())
+                        .setAddress(path.address())
+                        .build())
+                .toList();
+    }
+
+    public static VoterPath fromProto(io.drover.proto.v1.VoterPath message) {
+        return new VoterPath(new NodeId(message.getVoter()), message.getAddress());
     }
 }

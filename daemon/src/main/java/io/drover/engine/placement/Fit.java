@@ -130,7 +130,8 @@ final class Fit {
                 Refusal.MAKE_ROOM));
     }
 
-    private static Optional<Refusal> unsuitable(VmSpec vm, Host host) {
+    /** Returns why a host cannot run a VM, whatever else it has. */
+    static Optional<Refusal> unsuitable(VmSpec vm, Host host) {
         if (!vm.mayRunOn(host.id())) {
             // A long list would not fit into the records of a large drain.
             String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED

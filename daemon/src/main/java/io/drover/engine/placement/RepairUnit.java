@@ -94,9 +94,7 @@ record RepairUnit(List<Piece> members, List<Option> options) {
             boolean may = host.closed().isEmpty()
                     && (member.movable() || member.at().isEmpty())
                     && !member.barred().contains(host.id())
-                    && member.vm().mayRunOn(host.id())
-                    && host.networks().containsAll(member.vm().networks())
-                    && host.abilities().lack(member.vm()).isEmpty();
+                    && Fit.unsuitable(member.vm(), host).isEmpty();
             if (!may) {
                 return false;
             }

@@ -65,11 +65,13 @@ final class DiskMirrors {
     /** A raw disk that has moved before is open as a plain file. */
     private Optional<String> nodeOf(DiskSpec disk) {
         String driver = DiskFiles.driver(disk);
-        return nodeOf(disk, driver).or(() -> driver.equals("raw") ? nodeOf(disk, "file") : Optional.empty());
+        JsonNode nodes = guest.blockNodes();
+        return nodeOf(nodes, disk, driver)
+                .or(() -> driver.equals("raw") ? nodeOf(nodes, disk, "file") : Optional.empty());
     }
 
-    private Optional<String> nodeOf(DiskSpec disk, String driver) {
-        for (JsonNode node : guest.blockNodes()) {
+    private static Optional<String> nodeOf(JsonNode nodes, DiskSpec disk, String driver) {
+        for (JsonNode node : nodes) {
             if (node.path("file").asText().equals(disk.path())
                     && node.path("drv").asText().equals(driver)) {
                 return Optional.of(node.path("node-name").asText());

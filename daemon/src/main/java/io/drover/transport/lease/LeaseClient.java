@@ -76,7 +76,7 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 response.getFurtherAddressesList().stream().filter(isShared).toList();
         List<VoterPath> others = response.getOtherVotersList().stream()
                 .filter(path -> isShared.test(path.getAddress()))
-                .map(path -> new VoterPath(new NodeId(path.getVoter()), path.getAddress()))
+                .map(PolicyCodec::fromProto)
                 .toList();
         return response.getVoter().isEmpty()
                 ? Optional.empty()

@@ -76,11 +76,8 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                 .setVoterSetVersion(renewal.votersVersion())
                 .setClock(Times.toProto(clock.instant()))
                 .setVoter(sender.voter().value())
-                .addAllFurtherAddresses(sender.furtherAddresses());
-        sender.otherVoters()
-                .forEach(path -> response.addOtherVotersBuilder()
-                        .setVoter(path.voter().value())
-                        .setAddress(path.address()));
+                .addAllFurtherAddresses(sender.furtherAddresses())
+                .addAllOtherVoters(PolicyCodec.toProto(sender.otherVoters()));
         LeaseVoter.Answer answer = renewal.answer();
         if (answer instanceof LeaseVoter.Answer.Granted) {
             response.setGranted(true).setDuration(Times.toProto(renewal.promised()));
