@@ -106,28 +106,27 @@ hypervisor:
 # Host memory that is never given to VMs. Default: 512MiB
 memoryReserve: 2GiB
 
-# Whether the built-in probes run, each with the defaults below: hypervisor (it responds), memory (free host memory;
-# warning below 5%, critical below 2%) and disk (dataDirectory is writable; warning below 10% free, critical below 5%).
-# Hyper-V hosts also run settings (the host matches hypervisor.liveMigration, if set, and starts no clustered VM
-# automatically), switches (the switches that clustered VMs use are working), guests (clustered VMs can reach their
-# storage), and folder-1, folder-2 and so on (the agent can write to the folder; warnings only) for the first eight
-# hypervisor.folders that are folders on the agent's operating system. An entry in probes replaces the built-in probe
-# with the same name. Default: true
+# Whether the built-in probes run. docs/health.md lists them. Default: true
 builtInProbes: true
 
-# This node's health probes. If a probe is critical, the node is evacuated by live migration. Default: none
+# This node's own health probes, and changes to built-in ones. Default: none
 #
-# name      unique; required
-# type      command, disk, memory or hypervisor; on Hyper-V hosts also settings, switches or guests; required
-# interval  time between the starts of two checks, 100ms to 1h; default 10s (5m for settings, 30s for switches)
-# timeout   a check that takes longer counts as critical, or only as a warning for settings, switches and guests;
-#           at most the interval; default 5s (1m for settings, 20s for switches)
-# failures  how many checks in the window must be worse than the current health level before the level worsens;
-#           default 3 (1 for settings)
-# window    number of recent checks considered, 1 to 100; default 4 (1 for settings)
-# holdOff   how long every check must be better before the level improves, 0s to 1d; default 30s (0s for settings)
-# worst     the worst level a disk or switches probe reports: critical (default), which evacuates the node, or warning
+# name      unique; required. With the name of a built-in probe and no type, the entry changes only what it names.
+# type      command, disk, memory or hypervisor; or the name of another built-in probe, except folder-1 and so on
+# mode      act: it may have the node evacuated; report: it is at most a warning; off
+# worst     another way to say the mode: critical for act, or warning for report
+# interval  time between the starts of two checks, 100ms to 1h
+# timeout   a check that takes longer counts as critical for the first four types, and otherwise as a warning;
+#           at most the interval
+# failures  how many checks in the window must be worse than the current health level before the level worsens
+# window    number of recent checks considered, 1 to 100
+# holdOff   how long every check must be better before the level improves, 0s to 1d
+#
+# For the first four types the defaults are act, 10s, 5s, 3 of 4, and 30s. The others have those of the built-in probe.
 ##probes:
+  # Empties the host when a part that has no spare fails.
+##  - {name: hardware, mode: act}
+
   # A program: exit code 0 healthy, 1 warning, 2 critical, 3 fatal. Its first line of output is shown as the evidence.
   # No shell is involved.
 ##  - name: raid

@@ -180,6 +180,29 @@ tests:
         exp_samples:
           - {labels: '{alertname="DroverFencingDeviceFails"}', value: 1}
 
+  - name: what is down is told before what is at risk
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="storage_lost", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="vm_hung", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="fencing_device", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="vm_paused", subject="x"}', values: 1x15}
+      - {series: 'drover_problem{job="drover", instance="a", kind="vm_unsafe", subject="x"}', values: 1x15}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="DroverStorageLost"}', value: 1}
+          - {labels: '{alertname="DroverVmHung"}', value: 1}
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="DroverStorageLost"}', value: 1}
+          - {labels: '{alertname="DroverVmHung"}', value: 1}
+          - {labels: '{alertname="DroverFencingDeviceTest"}', value: 1}
+          - {labels: '{alertname="DroverVmPaused"}', value: 1}
+          - {labels: '{alertname="DroverVmUnsafe"}', value: 1}
+
   - name: elections count over all agents
     interval: 1m
     input_series:

@@ -62,6 +62,46 @@ groups:
           summary: 'Fencing device {{ $labels.device }} did not take an order'
           description: 'Failovers wait for the lease instead. "drover events" has the answer of the device.'
 
+      - alert: DroverStorageLost
+        expr: max by (job, subject) (drover_problem{kind="storage_lost"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'Storage {{ $labels.subject }} is not reached'
+          description: '"drover status" names the hosts that have lost it.'
+
+      - alert: DroverVmHung
+        expr: max by (job, subject) (drover_problem{kind="vm_hung"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'VM {{ $labels.subject }} is silent or stalled'
+          description: '"drover status" says why, and whether it will be reset.'
+
+      - alert: DroverVmPaused
+        expr: max by (job, subject) (drover_problem{kind="vm_paused"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'VM {{ $labels.subject }} is paused or saved'
+          description: 'Resume it, or tell the cluster with "drover vm stop".'
+
+      - alert: DroverVmUnsafe
+        expr: max by (job, subject) (drover_problem{kind="vm_unsafe"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'VM {{ $labels.subject }} could not fail over'
+          description: '"drover validate" says what the other hosts lack.'
+
+      - alert: DroverFencingDeviceTest
+        expr: max by (job, subject) (drover_problem{kind="fencing_device"})
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The fencing device of node {{ $labels.subject }} fails its test'
+          description: 'Failovers wait for the lease instead. "drover status" has the answer of the device.'
+
       - alert: DroverVmUnmonitored
         expr: max by (job, subject) (drover_problem{kind="vm_unmonitored"})
         for: 5m

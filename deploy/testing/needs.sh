@@ -78,7 +78,8 @@ needs_of_classes() { # CLASS,...
     mapfile -t files < <(files_of "$1")
     ! grep -qE '@Tag\("(integration|laboratory)"\)|extends LeaseLab' "${files[@]}" || needs_qemu
     ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
-    [[ ${files[*]} != */LinuxGuest* ]] || needs_linux_guest
+    ! grep -q DatabaseLab "${files[@]}" || needs_linux_guest
+    ! grep -q SharePath "${files[@]}" || needs bindfs bindfs
     if [[ ${files[*]} == */MonitoringLabTest.java* ]]; then
         needs prometheus prometheus
         wants_powershell=1

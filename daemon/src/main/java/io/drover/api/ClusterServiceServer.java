@@ -34,6 +34,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -66,6 +67,14 @@ public final class ClusterServiceServer implements BindableService {
         add(ClusterServiceGrpc.getListEventsMethod(), (request, out) -> {
             Paging paging = new Paging(request.getPageSize(), request.getPageToken());
             Observers.answer(events.list(request, cluster.peers()).thenApply(paging::of), out);
+        });
+        IncidentQuery incidents = new IncidentQuery(cluster, events);
+        add(ClusterServiceGrpc.getGetIncidentMethod(), (request, out) -> {
+            CompletableFuture<GetStatusResponse> now = new CompletableFuture<>();
+            status(
+                    GetStatusRequest.getDefaultInstance(),
+                    Observers.of(now::complete, now::completeExceptionally, () -> {}));
+            Observers.answer(incidents.answer(request, now), out);
         });
         service.addMethod(
                 ClusterServiceGrpc.getWatchOperationMethod(), ServerCalls.asyncServerStreamingCall(this::watch));

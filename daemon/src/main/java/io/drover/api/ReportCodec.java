@@ -16,12 +16,17 @@ import io.drover.model.NodeReport;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
+import io.drover.model.text.Printable;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -34,7 +39,10 @@ public final class ReportCodec {
     static ReportResponse.Builder toProto(NodeOrders orders) {
         ReportResponse.Builder message = ReportResponse.newBuilder();
         orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
-        return message.addAllSampleDisks(orders.sampleDisks())
+        orders.shares()
+                .forEach((share, disks) ->
+                        message.addShareSamplesBuilder().setShare(share).addAllDisks(disks));
+        return message.addAllResets(orders.resets().stream().map(VmId::value).toList())
                 .addAllCleared(orders.cleared().stream().map(VmId::value).toList())
                 .addAllOrphans(orders.orphans().stream().map(VmId::value).toList())
                 .addAllCancellations(orders.cancellations().stream()
@@ -44,15 +52,19 @@ public final class ReportCodec {
     }
 
     static NodeOrders fromProto(ReportResponse response) {
+        Map<String, List<String>> shares = new HashMap<>();
+        response.getShareSamplesList()
+                .forEach(sample -> shares.put(sample.getShare(), List.copyOf(sample.getDisksList())));
         return new NodeOrders(
                 response.getCancellationsList().stream()
                         .map(ReportCodec::fromProto)
                         .toList(),
                 new TreeSet<>(response.getListingsList().stream().map(VmId::new).toList()),
-                response.getSampleDisksList(),
+                shares,
                 response.getOrphansList().stream().map(VmId::new).toList(),
                 WindowsCodec.fromProto(response.getWindowsOrder()),
-                response.getClearedList().stream().map(VmId::new).toList());
+                response.getClearedList().stream().map(VmId::new).toList(),
+                response.getResetsList().stream().map(VmId::new).toList());
     }
 
     private static Cancellation toProto(CancelOrder order) {
@@ -104,6 +116,8 @@ public final class ReportCodec {
         }
         report.windows().map(WindowsCodec::toProto).ifPresent(message::setWindows);
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
+        report.guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
+        report.deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
         message.addAllBrokenPaths(PolicyCodec.toProto(report.brokenPaths()));
@@ -139,18 +153,19 @@ public final class ReportCodec {
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
                 .setWaitsFor(guest.waitsFor())
-                .setWarmingUp(guest.isWarmingUp());
+                .setWarmingUp(guest.isWarmingUp())
+                .setVitals(Enums.VITALS.toProto(guest.vitals()));
         guest.move().ifPresent(move -> message.setMove(VmCodec.toProto(move)));
         return message.build();
     }
 
     public static io.drover.proto.v1.ProbeStatus toProto(ProbeStatus probe) {
-        return io.drover.proto.v1.ProbeStatus.newBuilder()
+        io.drover.proto.v1.ProbeStatus.Builder message = io.drover.proto.v1.ProbeStatus.newBuilder()
                 .setName(probe.name())
                 .setLevel(Enums.HEALTH_LEVEL.toProto(probe.level()))
                 .setEvidence(probe.evidence())
-                .setSince(Times.toProto(probe.since()))
-                .build();
+                .setSince(Times.toProto(probe.since()));
+        return (probe.isLasting() ? message.setLasting(true) : message).build();
     }
 
     /**
@@ -161,6 +176,11 @@ public final class ReportCodec {
     public static NodeReport fromProto(ReportRequest message) {
         SortedMap<VmId, Long> strays = new TreeMap<>();
         message.getStraysMap().forEach((vm, generation) -> strays.put(new VmId(vm), generation));
+        Map<VmId, Double> loads = new HashMap<>();
+        message.getGuestLoadsMap().forEach((vm, load) -> loads.put(new VmId(vm), load));
+        Map<NodeId, String> deviceFaults = new HashMap<>();
+        message.getDeviceFaultsMap()
+                .forEach((node, fault) -> deviceFaults.put(new NodeId(node), Printable.line(fault)));
         return new NodeReport(
                 new NodeId(message.getNode()),
                 message.getIncarnation(),
@@ -200,7 +220,9 @@ public final class ReportCodec {
                 TraitsCodec.fromProto(message.getAbilities()),
                 strays,
                 message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty(),
-                message.getEnsembleSize());
+                message.getEnsembleSize(),
+                loads,
+                deviceFaults);
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {
@@ -215,7 +237,8 @@ public final class ReportCodec {
                 !message.hasListed() || message.getListed(),
                 !message.hasExpected() || message.getExpected(),
                 message.getWaitsFor(),
-                message.getWarmingUp());
+                message.getWarmingUp(),
+                Enums.VITALS.find(message.getVitals()).orElse(Vitals.UNKNOWN));
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message) {
@@ -223,6 +246,7 @@ public final class ReportCodec {
                 message.getName(),
                 Enums.HEALTH_LEVEL.fromProto(message.getLevel()),
                 message.getEvidence(),
-                Times.fromProto(message.getSince()));
+                Times.fromProto(message.getSince()),
+                message.getLasting());
     }
 }

@@ -21,6 +21,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
     private final Function<String, Channel> channels;
     private String address = "";
     private @Nullable Stream stream;
+    private boolean isClosed;
 
     public ReportLink(Function<String, Channel> channels) {
         this.channels = channels;
@@ -28,6 +29,10 @@ public final class ReportLink implements ReportLine, AutoCloseable {
 
     @Override
     public synchronized void send(String coordinator, NodeReport report, Consumer<NodeOrders> orders) {
+        // The node's loop goes on for a moment after its channels are closed.
+        if (isClosed) {
+            return;
+        }
         if (!coordinator.equals(address)) {
             drop();
             address = coordinator;
@@ -56,6 +61,7 @@ public final class ReportLink implements ReportLine, AutoCloseable {
 
     @Override
     public synchronized void close() {
+        isClosed = true;
         drop();
     }
 

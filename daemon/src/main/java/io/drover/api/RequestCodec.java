@@ -35,6 +35,7 @@ import io.drover.proto.v1.BalanceRequest;
 import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelVmRequest;
+import io.drover.proto.v1.ClearFaultsRequest;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CommitUpgradeRequest;
@@ -94,6 +95,7 @@ public final class RequestCodec {
         reader(ClusterServiceGrpc.getFenceNodeMethod(), RequestCodec::fence);
         reader(ClusterServiceGrpc.getConfirmNodeDeadMethod(), RequestCodec::confirmDead);
         reader(ClusterServiceGrpc.getClearQuarantineMethod(), RequestCodec::clearQuarantine);
+        reader(ClusterServiceGrpc.getClearFaultsMethod(), RequestCodec::clearFaults);
         reader(ClusterServiceGrpc.getRemoveNodeMethod(), RequestCodec::removeNode);
         reader(ClusterServiceGrpc.getAddVoterMethod(), RequestCodec::addVoter);
         reader(ClusterServiceGrpc.getRemoveVoterMethod(), RequestCodec::removeVoter);
@@ -232,6 +234,10 @@ public final class RequestCodec {
 
     private static Request forceQuorum(ForceQuorumRequest message) {
         return new Request.ForceQuorum(context(message.getContext()), NodeId.setOf(message.getFormerServersList()));
+    }
+
+    private static Request clearFaults(ClearFaultsRequest message) {
+        return new Request.ClearFaults(context(message.getContext()), NodeId.typed(message.getNode()));
     }
 
     private static Request clearQuarantine(ClearQuarantineRequest message) {

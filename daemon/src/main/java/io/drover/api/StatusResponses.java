@@ -1,14 +1,18 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
+import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
+import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.QuorumView;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
@@ -65,6 +69,12 @@ public final class StatusResponses {
      *     it
      */
     public static GetStatusResponse.Builder of(ClusterView view, Function<String, Optional<Instant>> since) {
+        return of(view, since, Validation.of(view));
+    }
+
+    /** Builds the full status with a validation that may be a little older than the view. */
+    public static GetStatusResponse.Builder of(
+            ClusterView view, Function<String, Optional<Instant>> since, Validation validation) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setEpoch(view.epoch())
                 .setCoordinatorSince(Times.toProto(view.since()))
@@ -78,9 +88,12 @@ public final class StatusResponses {
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
+            Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
             answer.addNodes(status);
             StatusProblems.ofNode(node, status, view).ifPresent(problems::add);
         });
+        problems.addAll(HealthProblems.ofStorage(view));
+        problems.addAll(HealthProblems.ofDevices(view));
         VmStates states = new VmStates(view);
         Arrivals arrivals = new Arrivals(view);
         view.vms().values().forEach(vm -> {
@@ -90,13 +103,18 @@ public final class StatusResponses {
                             ? arrivals.runningSince(vm)
                             : Optional.empty())
                     .ifPresent(at -> status.setSince(Times.toProto(at)));
+            Optional.ofNullable(validation.failovers().get(vm.id()))
+                    .ifPresent(failover -> status.setFailover(toProto(failover)));
             answer.addVms(status);
-            StatusProblems.ofVm(vm, status, view).ifPresent(problems::add);
+            StatusProblems.ofVm(vm, status, view)
+                    .or(() -> HealthProblems.ofGuest(vm, status, view))
+                    .ifPresent(problems::add);
             if (status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
                     && answer.getNewsCount() < CRASHES_MAX) {
                 StatusProblems.recentCrash(vm, view.now()).ifPresent(answer::addNews);
             }
         });
+        problems.addAll(HealthProblems.ofUnsafeVms(view, validation));
         view.settings()
                 .maintenance()
                 .flatMap(run -> StatusProblems.endOf(run, view.now()))
@@ -117,6 +135,14 @@ public final class StatusResponses {
                 : Optional.of("an outage of more than " + DurationText.format(lease.blip())
                         + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
                         + DurationText.format(usual));
+    }
+
+    private static io.drover.proto.v1.Outlook toProto(Validation.Outlook outlook) {
+        return io.drover.proto.v1.Outlook.newBuilder()
+                .setPossible(outlook.isPossible())
+                .setTarget(outlook.target().map(NodeId::value).orElse(""))
+                .setWhy(outlook.why())
+                .build();
     }
 
     private static QuorumStatus toProto(QuorumView quorum) {
@@ -200,11 +226,14 @@ public final class StatusResponses {
                 .ifPresent(until -> status.setQuarantinedUntil(Times.toProto(until)));
         node.report().ifPresent(report -> fillReport(status, report));
         if (state != NodeState.DOWN && NodeStates.isHeard(node, view.now())) {
-            status.setHealth(Enums.HEALTH_LEVEL.toProto(node.health()));
+            status.setHealth(Enums.HEALTH_LEVEL.toProto(HostHealth.of(node, view)));
         } else if (state == NodeState.DOWN && node.report().isPresent()) {
             // Its last report is from when it lived.
-            status.setLease(Enums.LEASE_STATE.toProto(LeaseState.NONE)).clearProbes();
+            status.setLease(Enums.LEASE_STATE.toProto(LeaseState.NONE))
+                    .clearProbes()
+                    .clearShares();
         }
+        node.record().openFaults().forEach(fault -> status.addFaults(NodeCodec.toProto(fault)));
         node.live().ifPresent(live -> fillLive(status, live));
         return status;
     }
@@ -222,7 +251,9 @@ public final class StatusResponses {
                 .setFeatureLevel(report.featureLevel())
                 .setLease(Enums.LEASE_STATE.toProto(report.lease()));
         report.probes().forEach(probe -> status.addProbes(ReportCodec.toProto(probe)));
-        status.addAllClosedFor(report.closedFor());
+        status.addAllClosedFor(report.closedFor())
+                .addAllShares(TraitsCodec.toProto(report.abilities().shares()))
+                .addAllSwitches(report.networks());
     }
 
     private static void fillLive(NodeStatus.Builder status, LiveNode live) {
@@ -245,9 +276,13 @@ public final class StatusResponses {
                                 .orElse("it is cleared"));
             case UP, PAUSED -> {}
         }
-        NodeStates.worstProbe(node)
+        HostHealth.worst(node, view)
                 .ifPresent(probe -> parts.add("probe " + probe.name() + " "
                         + probe.level().name().toLowerCase(java.util.Locale.ROOT) + ": " + probe.evidence()));
+        HostHealth.whySpared(node, view).ifPresent(parts::add);
+        if (!node.record().openFaults().isEmpty()) {
+            parts.add("after the repair: drover node clear-faults " + node.id());
+        }
         NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
         view.operations().values().stream()
                 .filter(operation -> operation.state() == OperationState.RUNNING

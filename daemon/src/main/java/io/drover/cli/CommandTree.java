@@ -53,6 +53,7 @@ final class CommandTree {
         commands.put("vm", VmCommand::new);
         commands.put("balance", BalanceCommand::new);
         commands.put("capacity", CapacityCommand::new);
+        commands.put("validate", ValidateCommand::new);
         commands.put("maintenance", MaintenanceCommand::new);
         commands.put("op", OpCommand::new);
         commands.put("quorum", QuorumCommand::new);
@@ -64,6 +65,8 @@ final class CommandTree {
         commands.put("arm", ArmCommand::new);
         commands.put("disarm", DisarmCommand::new);
         commands.put("events", EventsCommand::new);
+        commands.put("incident", IncidentCommand::new);
+        commands.put("support-bundle", SupportBundleCommand::new);
         commands.put("notify", NotifyCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);

@@ -1,24 +1,13 @@
 package io.drover.cli;
 
-import com.google.protobuf.Timestamp;
 import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.Severity;
-import java.time.DateTimeException;
-import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
-import java.util.function.Supplier;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options that choose events. */
 final class EventOptions {
@@ -28,14 +17,8 @@ final class EventOptions {
     @Option(names = "--node", paramLabel = "NODE", description = "Only events that concern this node.")
     private String node = "";
 
-    @Option(
-            names = "--since",
-            paramLabel = "TIME",
-            description = "Only events from then on: an age such as 2h, today's 14:30, a date, or '2026-03-01 14:30'.")
-    private String since = "";
-
-    @Option(names = "--until", paramLabel = "TIME", description = "Only events before then, written as for --since.")
-    private String until = "";
+    @Mixin
+    private final PeriodOptions period = new PeriodOptions();
 
     @Option(
             names = "--severity",
@@ -50,23 +33,9 @@ final class EventOptions {
      * @throws CommandException if an option is malformed, or the period is empty
      */
     ListEventsRequest.Builder request(ZonedDateTime now) {
-        Optional<Instant> from = time("--since", since, now);
-        Optional<Instant> to = time("--until", until, now);
-        if (from.isPresent() && to.isPresent() && !from.get().isBefore(to.get())) {
-            throw CommandException.of(
-                    ExitCode.USAGE, "--since " + since + " is not before --until " + until, "", "exchange them");
-        }
-        if (from.filter(now.toInstant()::isBefore).isPresent()) {
-            throw CommandException.of(
-                    ExitCode.USAGE,
-                    "--since " + since + " is in the future",
-                    "",
-                    "write an age such as 2h, or add the date");
-        }
         ListEventsRequest.Builder request =
                 ListEventsRequest.newBuilder().setVm(vm).setNode(node).setLeastSeverity(severity());
-        from.map(EventOptions::toProto).ifPresent(request::setSince);
-        to.map(EventOptions::toProto).ifPresent(request::setUntil);
+        period.read(now, request::setSince, request::setUntil);
         return request;
     }
 
@@ -83,37 +52,5 @@ final class EventOptions {
                         "",
                         "choose info, warning or error");
         };
-    }
-
-    private static Optional<Instant> time(String option, String text, ZonedDateTime now) {
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        String iso = text.strip().replace(' ', 'T');
-        List<Supplier<ZonedDateTime>> forms = List.of(
-                () -> now.with(LocalTime.parse(iso.indexOf(':') == 1 ? "0" + iso : iso)),
-                () -> LocalDate.parse(iso).atStartOfDay(now.getZone()),
-                () -> LocalDateTime.parse(iso).atZone(now.getZone()),
-                () -> OffsetDateTime.parse(iso).toZonedDateTime(),
-                () -> now.minus(new Durations().convert(text)));
-        for (Supplier<ZonedDateTime> form : forms) {
-            try {
-                return Optional.of(form.get().toInstant());
-            } catch (DateTimeException | TypeConversionException e) {
-                // The next form may fit.
-            }
-        }
-        throw CommandException.of(
-                ExitCode.USAGE,
-                option + ": '" + text + "' is not a time",
-                "",
-                "write an age such as 2h, today's 14:30, a date such as 2026-03-01, or '2026-03-01 14:30'");
-    }
-
-    private static Timestamp toProto(Instant time) {
-        return Timestamp.newBuilder()
-                .setSeconds(time.getEpochSecond())
-                .setNanos(time.getNano())
-                .build();
     }
 }

@@ -8,6 +8,8 @@ import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.ClearFaultsRequest;
+import io.drover.proto.v1.ClearFaultsResponse;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.FailbackMode;
@@ -38,6 +40,7 @@ import picocli.CommandLine.Parameters;
             FencingCommands.Fence.class,
             FencingCommands.ConfirmDead.class,
             FencingCommands.ClearQuarantine.class,
+            NodeCommand.ClearFaults.class,
             FencingCommands.Remove.class
         })
 final class NodeCommand {
@@ -177,6 +180,24 @@ final class NodeCommand {
                     wait,
                     (stub, context) -> stub.evacuateNode(
                             request.clone().setContext(context).build()));
+        }
+    }
+
+    /** {@code drover node clear-faults}. */
+    @Command(
+            name = "clear-faults",
+            description = "Clears a node's hardware faults after their repair: it may own VMs again.")
+    static final class ClearFaults extends WriteCommand.OfNode {
+        @Override
+        ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "clear the hardware faults of node " + name,
+                    (stub, context) -> stub.clearFaults(ClearFaultsRequest.newBuilder()
+                            .setContext(context)
+                            .setNode(name)
+                            .build()),
+                    ClearFaultsResponse::getEffectsList);
         }
     }
 }

@@ -73,7 +73,13 @@ final class AgentReader {
         boolean isWitness = role.equals(Optional.of("witness"));
         Host host = host(role, advertisedGrpc.host());
         checkSpelling(node, host.fencing);
-        List<ProbeConfig> probes = new ProbeReader(root, folder, host.hypervisor, isWitness).read(dataDirectory);
+        List<ProbeConfig> probes = new ProbeReader(
+                        root,
+                        folder,
+                        host.hypervisor,
+                        isWitness,
+                        host.fencing.controllerOf(node).isPresent())
+                .read(dataDirectory);
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         Optional<NotificationConfig> notifications =
                 root.section("notifications").map(section -> new NotificationReader(folder).read(section));

@@ -24,6 +24,14 @@ public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>>
         nodes = Collections.unmodifiableSortedMap(copy);
     }
 
+    /** Returns a node's first Redfish service. */
+    public Optional<Redfish> controllerOf(NodeId node) {
+        return nodes.getOrDefault(node, List.of()).stream()
+                .filter(Redfish.class::isInstance)
+                .map(Redfish.class::cast)
+                .findFirst();
+    }
+
     /** A fencing device. */
     public sealed interface Device {
         /** The fencing level, from 1. Lower levels go first; devices on one level are used together. */

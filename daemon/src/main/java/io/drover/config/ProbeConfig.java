@@ -1,6 +1,5 @@
 package io.drover.config;
 
-import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,13 +10,21 @@ import java.util.List;
  *
  * @param name unique on the node
  * @param interval from the start of one check to the start of the next
- * @param timeout a slower check counts as critical, or as the worst level it may report
+ * @param timeout a slower check counts as critical; for an aspect of the host, as a warning
  * @param failures how many of the last {@code window} checks must be worse before the verdict worsens
  * @param window how many recent checks count; at least {@code failures}
  * @param holdOff how long every check must be better before the verdict improves
+ * @param acts whether it may be worse than a warning, and so move VMs
  */
 public record ProbeConfig(
-        String name, Check check, Duration interval, Duration timeout, int failures, int window, Duration holdOff) {
+        String name,
+        Check check,
+        Duration interval,
+        Duration timeout,
+        int failures,
+        int window,
+        Duration holdOff,
+        boolean acts) {
 
     /** What a probe checks. */
     public sealed interface Check {
@@ -32,21 +39,11 @@ public record ProbeConfig(
          *
          * @param warningBelow fraction of the volume, 0 to 1
          * @param criticalBelow fraction of the volume, 0 to 1
-         * @param worst the worst level it reports; {@link HealthLevel#WARNING} keeps it from evacuating the node
          */
-        record Disk(Path path, double warningBelow, double criticalBelow, HealthLevel worst) implements Check {
-            /** Creates a check that can evacuate the node. */
-            public Disk(Path path, double warningBelow, double criticalBelow) {
-                this(path, warningBelow, criticalBelow, HealthLevel.CRITICAL);
-            }
-        }
+        record Disk(Path path, double warningBelow, double criticalBelow) implements Check {}
 
-        /**
-         * Checks one aspect of the host, as reported by the hypervisor.
-         *
-         * @param worst the worst level it reports
-         */
-        record Host(HostAspect aspect, HealthLevel worst) implements Check {}
+        /** Checks one aspect of the host. */
+        record Host(HostAspect aspect) implements Check {}
 
         /**
          * A user-supplied program. Exit code 0 is healthy, 1 warning, 2 critical and 3 fatal. Its first line of output

@@ -1,25 +1,26 @@
 package io.drover.config;
 
 import io.drover.config.ProbeConfig.Check;
-import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.Words;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
 /**
- * Reads {@code builtInProbes} and {@code probes}. The built-in probes are {@code hypervisor}, {@code memory} and
- * {@code disk} (for the data directory). A Hyper-V host adds {@code settings}, {@code switches}, {@code guests}, and
- * {@code folder-1} onwards for its first few VM folders. A configured probe replaces a built-in one of the same name.
+ * Reads {@code builtInProbes} and {@code probes}. A configured probe replaces a built-in one of the same name; without a
+ * type it changes only what it names. docs/health.md lists the built-in ones.
  */
 final class ProbeReader {
     static final Duration DEFAULT_INTERVAL = Duration.ofSeconds(10);
@@ -39,49 +40,69 @@ final class ProbeReader {
     static final Duration SETTINGS_TIMEOUT = Duration.ofMinutes(1);
     static final Duration SWITCHES_INTERVAL = Duration.ofSeconds(30);
     static final Duration SWITCHES_TIMEOUT = Duration.ofSeconds(20);
+    static final Duration BRIDGES_INTERVAL = Duration.ofSeconds(5);
+    static final Duration RECORDS_INTERVAL = Duration.ofMinutes(2);
 
     /** Further folders need explicitly configured probes. */
     static final int FOLDERS_MAX = 8;
 
     /** Each probe may hold one thread while its check hangs. */
-    static final int PROBES_MAX = 32;
+    static final int PROBES_MAX = 40;
 
     private static final int WINDOW_MAX = 100;
     private static final ValueKind<Duration> INTERVAL = ValueKind.duration(Duration.ofMillis(100), Duration.ofHours(1));
     private static final ValueKind<Duration> TIMEOUT = ValueKind.duration(Duration.ofMillis(50), Duration.ofHours(1));
     private static final ValueKind<Duration> HOLD_OFF = ValueKind.duration(Duration.ZERO, Duration.ofDays(1));
 
-    private static final ValueKind<String> TYPE =
-            ValueKind.oneOf("command", "disk", "guests", "hypervisor", "memory", "settings", "switches");
+    private static final ValueKind<String> TYPE = ValueKind.oneOf(
+            "command",
+            "disk",
+            "disks",
+            "guests",
+            "hardware",
+            "hypervisor",
+            "memory",
+            "pressure",
+            "redfish",
+            "settings",
+            "switches");
+    private static final ValueKind<String> MODE = ValueKind.oneOf("act", "report", "off");
     private static final ValueKind<String> WORST = ValueKind.oneOf("critical", "warning");
-    private static final Set<String> KEYS_OF_TYPES =
-            Set.of("command", "path", "warningBelow", "criticalBelow", "worst");
-    private static final Set<String> TYPES_OF_HYPERV = Set.of("guests", "settings", "switches");
+    private static final Set<String> KEYS_OF_TYPES = Set.of("command", "path", "warningBelow", "criticalBelow");
 
     private final Section root;
     private final Path folder;
     private final HypervisorConfig hypervisor;
     private final boolean isWitness;
+    private final boolean hasController;
 
-    ProbeReader(Section root, Path folder, HypervisorConfig hypervisor, boolean isWitness) {
+    /** @param hasController whether the node has a Redfish service among its fencing devices */
+    ProbeReader(Section root, Path folder, HypervisorConfig hypervisor, boolean isWitness, boolean hasController) {
         this.root = root;
         this.folder = folder;
         this.hypervisor = hypervisor;
         this.isWitness = isWitness;
+        this.hasController = hasController;
     }
 
     List<ProbeConfig> read(Path dataDirectory) {
+        Map<String, ProbeConfig> builtIn = new LinkedHashMap<>();
+        builtIn(dataDirectory).forEach(probe -> builtIn.put(probe.name(), probe));
         Map<String, ProbeConfig> probes = new LinkedHashMap<>();
         if (root.optional("builtInProbes", ValueKind.TRUTH, true)) {
-            builtIn(dataDirectory).forEach(probe -> probes.put(probe.name(), probe));
+            probes.putAll(builtIn);
         }
         Set<String> named = new HashSet<>();
         for (Section section : root.sections("probes")) {
-            ProbeConfig probe = probe(section);
+            Optional<String> mode = section.optional("mode", MODE);
+            ProbeConfig probe = probe(section, mode, builtIn);
             if (section.has("name") && !named.add(probe.name())) {
                 section.reject("name", "'" + probe.name() + "' is the name of an earlier probe", "a name of its own");
             }
             probes.put(probe.name(), probe);
+            if (mode.equals(Optional.of("off"))) {
+                probes.remove(probe.name());
+            }
         }
         if (probes.size() > PROBES_MAX) {
             root.reject("probes", probes.size() + " probes", "at most " + PROBES_MAX + ", the built-in ones included");
@@ -96,17 +117,33 @@ final class ProbeReader {
         }
         probes.add(Rhythm.USUAL.of("memory", new Check.FreeMemory(DEFAULT_MEMORY_WARNING, DEFAULT_MEMORY_CRITICAL)));
         probes.add(Rhythm.USUAL.of("disk", new Check.Disk(dataDirectory, DEFAULT_DISK_WARNING, DEFAULT_DISK_CRITICAL)));
+        for (HostAspect aspect : aspects()) {
+            Check check = new Check.Host(aspect);
+            probes.add(rhythm(check).of(Words.of(aspect), check));
+        }
         if (hypervisor instanceof HypervisorConfig.Hyperv hyperv) {
-            probes.add(Rhythm.SETTINGS.of("settings", host(HostAspect.SETTINGS, HealthLevel.WARNING)));
-            probes.add(Rhythm.SWITCHES.of("switches", host(HostAspect.SWITCHES, HealthLevel.CRITICAL)));
-            probes.add(Rhythm.USUAL.of("guests", host(HostAspect.GUESTS, HealthLevel.WARNING)));
-            folders(hyperv.folders()).forEach(probes::add);
+            probes.addAll(folders(hyperv.folders()));
         }
         return probes;
     }
 
-    private static Check.Host host(HostAspect aspect, HealthLevel worst) {
-        return new Check.Host(aspect, worst);
+    /** Returns the aspects that this host can be asked about. */
+    private Set<HostAspect> aspects() {
+        Set<HostAspect> aspects = EnumSet.noneOf(HostAspect.class);
+        if (hypervisor instanceof HypervisorConfig.Hyperv) {
+            aspects.addAll(List.of(
+                    HostAspect.SETTINGS,
+                    HostAspect.SWITCHES,
+                    HostAspect.GUESTS,
+                    HostAspect.HARDWARE,
+                    HostAspect.DISKS));
+        } else if (hypervisor instanceof HypervisorConfig.Qemu) {
+            aspects.addAll(List.of(HostAspect.SWITCHES, HostAspect.HARDWARE, HostAspect.DISKS, HostAspect.PRESSURE));
+        }
+        if (hasController) {
+            aspects.add(HostAspect.REDFISH);
+        }
+        return aspects;
     }
 
     /**
@@ -118,9 +155,8 @@ final class ProbeReader {
         for (String each : names) {
             Optional<Path> path = own(each);
             if (path.isPresent() && probes.size() < FOLDERS_MAX) {
-                Check check =
-                        new Check.Disk(path.get(), DEFAULT_DISK_WARNING, DEFAULT_DISK_CRITICAL, HealthLevel.WARNING);
-                probes.add(Rhythm.USUAL.of("folder-" + (probes.size() + 1), check));
+                Check check = new Check.Disk(path.get(), DEFAULT_DISK_WARNING, DEFAULT_DISK_CRITICAL);
+                probes.add(Rhythm.REPORTING.of("folder-" + (probes.size() + 1), check));
             }
         }
         return probes;
@@ -134,34 +170,54 @@ final class ProbeReader {
         }
     }
 
-    /** How often a probe checks, and how quickly its verdict changes. */
-    private record Rhythm(Duration interval, Duration timeout, int failures, int window, Duration holdOff) {
-        static final Rhythm USUAL =
-                new Rhythm(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF);
-        static final Rhythm SETTINGS = new Rhythm(SETTINGS_INTERVAL, SETTINGS_TIMEOUT, 1, 1, Duration.ZERO);
-        static final Rhythm SWITCHES =
-                new Rhythm(SWITCHES_INTERVAL, SWITCHES_TIMEOUT, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF);
+    /** How often a probe checks, how quickly its verdict changes, and whether that moves VMs. */
+    private record Rhythm(
+            Duration interval, Duration timeout, int failures, int window, Duration holdOff, boolean acts) {
+        static final Rhythm USUAL = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, true);
+        static final Rhythm REPORTING = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, false);
 
-        static Rhythm of(Check check) {
-            if (check instanceof Check.Host host) {
-                return switch (host.aspect()) {
-                    case SETTINGS -> SETTINGS;
-                    case SWITCHES -> SWITCHES;
-                    case GUESTS -> USUAL;
-                };
-            }
-            return USUAL;
+        static Rhythm every(Duration interval, Duration timeout, boolean acts) {
+            return new Rhythm(interval, timeout, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF, acts);
+        }
+
+        /** For a check that reads a record, which a second look would only repeat. */
+        static Rhythm once(Duration interval, Duration timeout) {
+            return new Rhythm(interval, timeout, 1, 1, Duration.ZERO, false);
+        }
+
+        static Rhythm like(ProbeConfig probe) {
+            return new Rhythm(
+                    probe.interval(), probe.timeout(), probe.failures(), probe.window(), probe.holdOff(), probe.acts());
         }
 
         ProbeConfig of(String name, Check check) {
-            return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff);
+            return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, acts);
         }
     }
 
-    private ProbeConfig probe(Section section) {
+    /** A signal that no real host has confirmed only reports. */
+    private Rhythm rhythm(Check check) {
+        if (!(check instanceof Check.Host host)) {
+            return Rhythm.USUAL;
+        }
+        return switch (host.aspect()) {
+            case SETTINGS -> Rhythm.once(SETTINGS_INTERVAL, SETTINGS_TIMEOUT);
+            case SWITCHES ->
+                hypervisor instanceof HypervisorConfig.Qemu
+                        ? Rhythm.every(BRIDGES_INTERVAL, BRIDGES_INTERVAL, true)
+                        : Rhythm.every(SWITCHES_INTERVAL, SWITCHES_TIMEOUT, true);
+            case GUESTS, PRESSURE -> Rhythm.REPORTING;
+            case HARDWARE, DISKS, REDFISH -> Rhythm.once(RECORDS_INTERVAL, RECORDS_INTERVAL);
+        };
+    }
+
+    private ProbeConfig probe(Section section, Optional<String> mode, Map<String, ProbeConfig> builtIn) {
         String name = section.required("name", ValueKind.NAME_TEXT);
-        Check check = check(section);
-        Rhythm usual = Rhythm.of(check);
+        Optional<ProbeConfig> changed = Optional.ofNullable(builtIn.get(name)).filter(probe -> !section.has("type"));
+        Check check = changed.map(ProbeConfig::check).orElseGet(() -> check(section));
+        Rhythm usual = changed.map(Rhythm::like).orElseGet(() -> rhythm(check));
+        Optional<Boolean> mayBeCritical = section.optional("worst", WORST).map("critical"::equals);
+        boolean acts = mode.map("act"::equals).or(() -> mayBeCritical).orElse(usual.acts());
         Duration interval = section.optional("interval", INTERVAL, usual.interval());
         Duration timeout = timeout(section, interval, usual.timeout());
         int window = section.optional("window", ValueKind.integer(1, WINDOW_MAX), defaultWindow(section, usual));
@@ -172,7 +228,7 @@ final class ProbeReader {
         }
         Duration holdOff = section.optional("holdOff", HOLD_OFF, usual.holdOff());
         section.finish();
-        return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff);
+        return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, acts);
     }
 
     /** A probe that sets only {@code failures} gets a window at least that large. */
@@ -198,32 +254,35 @@ final class ProbeReader {
         String type = section.choice("type", TYPE, KEYS_OF_TYPES).orElse("hypervisor");
         if (isWitness && section.has("type") && type.equals("hypervisor")) {
             section.reject("type", "a witness has no hypervisor", "one of command, disk, memory");
-        } else if (TYPES_OF_HYPERV.contains(type) && !(hypervisor instanceof HypervisorConfig.Hyperv)) {
-            section.reject("type", "'" + type + "' is for Hyper-V hosts", "one of command, disk, hypervisor, memory");
         }
         return switch (type) {
             case "disk" -> {
                 Path path = section.required("path", ValueKind.path(folder));
                 Shares shares = shares(section, DEFAULT_DISK_WARNING, DEFAULT_DISK_CRITICAL);
-                yield new Check.Disk(path, shares.warning(), shares.critical(), worst(section));
+                yield new Check.Disk(path, shares.warning(), shares.critical());
             }
             case "memory" -> {
                 Shares shares = shares(section, DEFAULT_MEMORY_WARNING, DEFAULT_MEMORY_CRITICAL);
                 yield new Check.FreeMemory(shares.warning(), shares.critical());
             }
-            case "guests" -> host(HostAspect.GUESTS, HealthLevel.WARNING);
-            case "settings" -> host(HostAspect.SETTINGS, HealthLevel.WARNING);
-            case "switches" -> host(HostAspect.SWITCHES, worst(section));
             case "command" -> new Check.Command(section.requiredCommand("command"));
             case "hypervisor" -> new Check.HypervisorAnswers();
-            default -> throw new AssertionError("unhandled type " + type);
+            default -> aspect(section, type);
         };
     }
 
-    private static HealthLevel worst(Section section) {
-        return section.optional("worst", WORST, "critical").equals("warning")
-                ? HealthLevel.WARNING
-                : HealthLevel.CRITICAL;
+    private Check aspect(Section section, String type) {
+        HostAspect aspect = HostAspect.valueOf(type.toUpperCase(Locale.ROOT));
+        if (!aspects().contains(aspect)) {
+            String users = switch (aspect) {
+                case SETTINGS, GUESTS -> "Hyper-V hosts";
+                case SWITCHES, HARDWARE, DISKS -> "Hyper-V and QEMU hosts";
+                case PRESSURE -> "QEMU hosts";
+                case REDFISH -> "nodes that have a Redfish device under 'fencing'";
+            };
+            section.reject("type", "'" + type + "' is for " + users, "one of command, disk, hypervisor, memory");
+        }
+        return new Check.Host(aspect);
     }
 
     private static Shares shares(Section section, double defaultWarning, double defaultCritical) {

@@ -70,6 +70,12 @@ public final class FencingDevices implements AutoCloseable {
         return devices == null ? withoutDevices(node) : devices.read();
     }
 
+    /** Returns the first answer of the node's devices that is not {@link PowerState#ON}, if there is one. */
+    public PowerReading test(NodeId node) {
+        NodeDevices devices = nodes.get(node);
+        return devices == null ? withoutDevices(node) : devices.test();
+    }
+
     /**
      * Powers the node off and returns the resulting state. Returns at once if its devices already report off.
      *

@@ -61,6 +61,20 @@ final class NodeDevices implements AutoCloseable {
         }
     }
 
+    /** See {@link FencingDevices#test}. */
+    PowerReading test() {
+        try {
+            List<Answer> answers = answers();
+            return answers.stream()
+                    .map(Answer::reading)
+                    .filter(reading -> reading.power() != PowerState.ON)
+                    .findFirst()
+                    .orElseGet(() -> Judgement.of(answers));
+        } catch (InterruptedException e) {
+            return interrupted();
+        }
+    }
+
     /** Switches the power off, level by level, until the devices report off. */
     PowerReading switchOff() {
         return inTurn(() -> {

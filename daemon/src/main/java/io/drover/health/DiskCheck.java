@@ -37,17 +37,7 @@ final class DiskCheck implements Check {
     }
 
     @Override
-    public HealthLevel unanswered() {
-        return limits.worst();
-    }
-
-    @Override
     public Observation run() throws InterruptedException {
-        Observation seen = look();
-        return new Observation(seen.level().atMost(limits.worst()), seen.evidence());
-    }
-
-    private Observation look() throws InterruptedException {
         try {
             writeAndReadBack();
             // Unlike a FileStore, this needs no entry in the mount table, which a chroot lacks.

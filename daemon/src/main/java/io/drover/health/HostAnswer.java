@@ -1,7 +1,7 @@
 package io.drover.health;
 
-import io.drover.hypervisor.HostFinding;
 import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import java.util.List;
 
 /** Asks the hypervisor about one aspect of its host. */

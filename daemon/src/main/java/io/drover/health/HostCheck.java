@@ -1,9 +1,9 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
-import io.drover.hypervisor.HostFinding;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -29,9 +29,12 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
             return new Observation(unanswered(), "the host does not tell: " + Evidence.of(e));
         }
         HealthLevel worst = findings.stream().map(HostFinding::level).reduce(HealthLevel.HEALTHY, HealthLevel::worse);
-        return new Observation(
-                worst.atMost(side.worst()),
-                findings.isEmpty() ? allIsWell(side.aspect()) : Evidence.of(text(findings)));
+        boolean isFault = side.aspect().isOfHardware() && worst.compareTo(HealthLevel.CRITICAL) >= 0;
+        // A fault is known by its evidence, which passing warnings must not change.
+        List<HostFinding> shown = findings.stream()
+                .filter(finding -> !isFault || finding.level() == worst)
+                .toList();
+        return new Observation(worst, shown.isEmpty() ? allIsWell(side.aspect()) : Evidence.of(text(shown)));
     }
 
     /** The worst finding comes first, because long evidence is truncated at the end. */
@@ -45,6 +48,10 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
             case SETTINGS -> "the host is set up as configured";
             case SWITCHES -> "the host's virtual switches work";
             case GUESTS -> "the cluster's VMs reach their storage";
+            case HARDWARE -> "the system has recorded no hardware fault";
+            case DISKS -> "the system has recorded no fault of a disk";
+            case PRESSURE -> "programs do not wait for memory";
+            case REDFISH -> "the controller finds all parts well";
         };
     }
 }

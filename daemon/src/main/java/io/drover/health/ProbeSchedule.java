@@ -3,6 +3,7 @@ package io.drover.health;
 import io.drover.config.ProbeConfig;
 import io.drover.engine.agent.ProbeVerdict;
 import io.drover.health.Check.Observation;
+import io.drover.model.HealthLevel;
 import io.drover.model.ProbeStatus;
 import io.drover.model.text.DurationText;
 import java.time.Duration;
@@ -52,7 +53,12 @@ final class ProbeSchedule {
     }
 
     ProbeStatus status() {
-        return verdict.status();
+        ProbeStatus found = verdict.status();
+        boolean isLasting = found.level().compareTo(HealthLevel.CRITICAL) >= 0
+                && config.check() instanceof ProbeConfig.Check.Host host
+                && host.aspect().isOfHardware();
+        ProbeStatus status = new ProbeStatus(found.name(), found.level(), found.evidence(), found.since(), isLasting);
+        return config.acts() ? status : status.atMostWarning();
     }
 
     /** Starts a check, unless the previous one is still hung, which counts as another failed check. */
@@ -95,9 +101,9 @@ final class ProbeSchedule {
     }
 
     private void observe(Observation observation) {
-        ProbeStatus before = verdict.status();
+        ProbeStatus before = status();
         verdict = verdict.observe(observation.level(), observation.evidence(), clock.instant());
-        ProbeStatus after = verdict.status();
+        ProbeStatus after = status();
         if (after.level() != before.level()) {
             try {
                 listener.changed(before, after);

@@ -2,9 +2,9 @@ package io.drover.hyperv;
 
 import io.drover.config.SettingDifference;
 import io.drover.config.WantedSettings;
-import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.HealthLevel;
+import io.drover.model.HostFinding;
 import io.drover.model.VmId;
 import java.util.ArrayList;
 import java.util.List;

@@ -78,7 +78,7 @@ record HostOffers(
         if (!processorMaker.isEmpty()) {
             offers.put(Need.Kind.PROCESSOR, Set.of(processorMaker));
         }
-        return new HostAbilities(computer, offers, Set.of(), Set.of(), Optional.empty());
+        return new HostAbilities(computer, offers, Map.of(), Set.of(), Optional.empty());
     }
 
     /** Whether the host itself meets a need. One that it does not meet, although it has the VM, is misread. */

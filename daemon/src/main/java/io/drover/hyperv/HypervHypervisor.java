@@ -4,7 +4,6 @@ import io.drover.config.HypervisorConfig;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.HostFacts;
-import io.drover.hypervisor.HostFinding;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
@@ -16,9 +15,11 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -60,7 +61,6 @@ public final class HypervHypervisor implements Hypervisor {
 
     private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
     private volatile boolean readsDefinitions = true;
-    private volatile double busyProcessors;
     private volatile List<SystemFacts> last = List.of();
 
     /**
@@ -144,8 +144,15 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public HostLoad load() {
-        HostLoad load = capacity.load(busyProcessors);
-        return new HostLoad(load.memoryFree(), load.cpuLoad(), management.switches());
+        Map<VmId, Double> loads = new HashMap<>();
+        double busy = 0;
+        for (SystemFacts each : last) {
+            double processors = each.load() / PERCENT * each.cpus();
+            busy += processors;
+            each.clusterName().filter(vm -> each.hasMemory()).ifPresent(vm -> loads.merge(vm, processors, Double::sum));
+        }
+        HostLoad load = capacity.load(busy);
+        return new HostLoad(load.memoryFree(), load.cpuLoad(), management.switches(), loads);
     }
 
     @Override
@@ -157,11 +164,9 @@ public final class HypervHypervisor implements Hypervisor {
     public List<GuestStatus> guests() {
         List<SystemFacts> systems = inventory.systems();
         last = List.copyOf(systems);
-        double busy = 0;
         List<GuestStatus> guests = new ArrayList<>();
         Map<String, String> known = readsDefinitions ? definitions.of(settled(systems)) : Map.of();
         for (SystemFacts each : systems) {
-            busy += each.load() / PERCENT * each.cpus();
             each.clusterName().filter(vm -> isTold(vm, each)).ifPresent(vm -> {
                 guests.add(status(vm, each, known));
                 if (guids.getOrDefault(vm, "").equals(each.guid())) {
@@ -169,7 +174,6 @@ public final class HypervHypervisor implements Hypervisor {
                 }
             });
         }
-        busyProcessors = busy;
         migration.awaited().forEach(vm -> {
             if (guests.stream().noneMatch(guest -> guest.vm().equals(vm))) {
                 guests.add(new GuestStatus(vm, GuestState.INCOMING, 0, false, ""));
@@ -193,6 +197,9 @@ public final class HypervHypervisor implements Hypervisor {
             case SETTINGS -> inspection.settings(isClustered);
             case SWITCHES -> switchHealth.look(isClustered);
             case GUESTS -> inspection.guests(last, isClustered);
+            case HARDWARE -> new HardwareRecords(calls, Instant.now()).hardware();
+            case DISKS -> new HardwareRecords(calls, Instant.now()).disks();
+            case PRESSURE, REDFISH -> List.of();
         };
     }
 
@@ -234,7 +241,8 @@ public final class HypervHypervisor implements Hypervisor {
                 isShutDown(system),
                 Optional.empty(),
                 migration.isUnderWay(vm) ? "" : system.busyWith(),
-                system.isReplica());
+                system.isReplica(),
+                system.vitals());
     }
 
     /**

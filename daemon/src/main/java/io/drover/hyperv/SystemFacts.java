@@ -1,6 +1,7 @@
 package io.drover.hyperv;
 
 import io.drover.model.GuestState;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,7 @@ record SystemFacts(
     private static final int MIGRATING = 32774;
     private static final int STORAGE_LOST = 3;
     private static final int CRITICAL_IO = 32795;
+    private static final int HEARTBEAT = 2;
     private static final int NO_HEARTBEAT = 13;
     private static final int MAJOR_FAILURE = 20;
     private static final int PERCENT = 100;
@@ -144,6 +146,18 @@ record SystemFacts(
             return "Hyper-V calls its health critical (HealthState " + health + ")";
         }
         return "";
+    }
+
+    /** A heartbeat that never came, or rests during a checkpoint or a move, says nothing. */
+    Vitals vitals() {
+        if (hasMemory() && (isStorageLost() || hasCriticalIo())) {
+            return Vitals.STALLED;
+        } else if (state() != GuestState.RUNNING || isPassing()) {
+            return Vitals.UNKNOWN;
+        } else if (heartbeat == NO_HEARTBEAT && busyWith().isEmpty()) {
+            return Vitals.SILENT;
+        }
+        return heartbeat == HEARTBEAT ? Vitals.BEATING : Vitals.UNKNOWN;
     }
 
     /** Describes any problem with the VM; empty if there is none. */

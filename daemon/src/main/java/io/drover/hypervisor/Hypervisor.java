@@ -4,6 +4,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.nio.file.Files;

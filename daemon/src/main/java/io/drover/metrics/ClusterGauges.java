@@ -45,6 +45,7 @@ final class ClusterGauges {
         registerCluster();
         registerNodes();
         registerProbes();
+        registerValidation();
     }
 
     private void registerCluster() {
@@ -108,9 +109,32 @@ final class ClusterGauges {
                 "drover_drain_remaining",
                 "VMs that a drain still has to move off.",
                 node -> node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS ? node.getVmsCount() : 0);
+        nodeGauge(
+                "drover_node_hardware_faults", "Hardware faults that nobody has cleared.", NodeStatus::getFaultsCount);
         nodeGauge("drover_node_vms", "VMs that the node owns.", NodeStatus::getVmsCount);
         nodeGauge("drover_node_memory_available_bytes", "Memory that the node can still give to VMs.", node ->
                 (double) node.getMemoryAvailable());
+    }
+
+    private void registerValidation() {
+        gauge(
+                "drover_node_drainable",
+                "Whether the node could be drained now.",
+                List.of("node"),
+                callback -> picture.get().getNodesList().stream()
+                        .filter(NodeStatus::hasDrain)
+                        .forEach(node -> callback.call(node.getDrain().getPossible() ? 1 : 0, node.getName())));
+        gauge(
+                "drover_vms_failover",
+                "VMs by whether they would run again if their host died now.",
+                List.of("possible"),
+                callback -> {
+                    Map<Boolean, Long> counts = picture.get().getVmsList().stream()
+                            .filter(VmStatus::hasFailover)
+                            .collect(Collectors.partitioningBy(
+                                    vm -> vm.getFailover().getPossible(), Collectors.counting()));
+                    counts.forEach((isPossible, count) -> callback.call(count, isPossible.toString()));
+                });
     }
 
     private void nodeGauge(String name, String help, ToDoubleFunction<NodeStatus> value) {

@@ -59,6 +59,7 @@ public record ClusterSettings(
         int featureLevel,
         Optional<ForcedQuorum> forcedQuorum,
         @Setting.Group PlacementPolicy placement,
+        @Setting.Group HealthPolicy health,
         Optional<Maintenance> maintenance) {
 
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
@@ -75,6 +76,7 @@ public record ClusterSettings(
             FeatureLevel.FIRST,
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
+            HealthPolicy.DEFAULTS,
             Optional.empty());
 
     /** The settings of a new cluster. */

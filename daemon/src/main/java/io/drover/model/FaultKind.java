@@ -19,6 +19,8 @@ public enum FaultKind {
     FENCING_ON_HOLD(true, "()fencing is on hold"),
     CLOCK_SKEW(false, "the clock of node (\\S+) is "),
     PATH_BROKEN(false, "the way from (\\S+ to \\S+ at \\S+) is broken"),
+    STORAGE_LOST(true, "storage (.+?) is not reached by "),
+    FENCING_DEVICE(false, "the fencing device of node (\\S+) "),
     NO_COLD_START(false, "()no VM would start after a power failure"),
     NODE_TOO_OLD(false, "node (\\S+) is too old"),
 
@@ -38,6 +40,10 @@ public enum FaultKind {
     VM_KEPT(false, "VM (.+?) waits for its host"),
     VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
     VM_UNPROTECTED(false, "VM (.+?) is not protected:"),
+    /** In memory, but it does not execute or does not answer. */
+    VM_HUNG(true, "VM (.+?) is (?:silent|stalled):"),
+    VM_PAUSED(false, "VM (.+?) is (?:paused|saved)\\b"),
+    VM_UNSAFE(false, "VM (.+?) could not fail over:"),
 
     /** Not a problem, because the VM is well again, but worth a notification. */
     VM_RESTARTED(false, "VM (.+?) runs again after a failure"),

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
  *     enough to write one
  * @param waitsFor what has to end before it can be started or moved, such as "a backup"; empty if nothing
- * @param isWarmingUp whether the node started it less than its {@code readyAfter} ago
+ * @param isWarmingUp whether the node has started it, and its {@code readyAfter} or {@code readyWhen} is still to come
+ * @param vitals whether it does its work
  */
 public record GuestReport(
         VmId vm,
@@ -26,7 +27,8 @@ public record GuestReport(
         boolean isListed,
         boolean isExpected,
         String waitsFor,
-        boolean isWarmingUp) {
+        boolean isWarmingUp,
+        Vitals vitals) {
     /** What a guest {@link #waitsFor} until the coordinator says that the VMs in its {@code startAfter} are ready. */
     public static final String DEPENDENCIES = "the VMs that it starts after";
 
@@ -37,7 +39,7 @@ public record GuestReport(
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true, "", false);
+        this(vm, state, memory, message, move, true, true, "", false, Vitals.UNKNOWN);
     }
 
     /** Whether the guest takes memory on its node. */

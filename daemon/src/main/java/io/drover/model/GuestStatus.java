@@ -15,6 +15,7 @@ import java.util.Optional;
  * @param devices what it runs with, if the record has to say that
  * @param busyWith what the host is doing with it that others must wait for, such as "a backup"; empty if nothing
  * @param isReplica whether it is a replica of another VM, or a test of one
+ * @param vitals whether it does its work
  */
 @RecordBuilder
 public record GuestStatus(
@@ -28,7 +29,8 @@ public record GuestStatus(
         boolean isShutDown,
         Optional<GuestHardware> devices,
         String busyWith,
-        boolean isReplica)
+        boolean isReplica,
+        Vitals vitals)
         implements GuestStatusBuilder.With {
     /** Creates the status of a guest that nobody else is busy with. */
     public GuestStatus(
@@ -40,7 +42,19 @@ public record GuestStatus(
             String hypervisorId,
             String definition,
             boolean isShutDown) {
-        this(vm, state, memory, isSending, message, hypervisorId, definition, isShutDown, Optional.empty(), "", false);
+        this(
+                vm,
+                state,
+                memory,
+                isSending,
+                message,
+                hypervisorId,
+                definition,
+                isShutDown,
+                Optional.empty(),
+                "",
+                false,
+                Vitals.UNKNOWN);
     }
 
     /** Creates the status of a guest identified only by name. */

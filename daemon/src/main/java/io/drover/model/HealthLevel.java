@@ -11,7 +11,7 @@ public enum HealthLevel {
     /** Evacuate by live migration. */
     CRITICAL,
 
-    /** The node cannot run VMs. */
+    /** The node cannot run VMs: restart them elsewhere. */
     FATAL;
 
     /** Returns this level, capped at the given one. */

@@ -1,6 +1,7 @@
 package io.drover.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -11,7 +12,7 @@ import java.util.Set;
  *
  * @param computer its computer name; empty if unknown
  * @param offers what it has of each kind; a kind that is missing is unknown
- * @param unreachable the {@link Shares} that it does not reach
+ * @param shares how it reaches the {@link Shares} that VMs use
  * @param copies the VMs of which it has a replica or another copy, so that it cannot register the real one
  * @param localFolder empty if it takes no VMs with local files
  */
@@ -19,15 +20,15 @@ import java.util.Set;
 public record HostAbilities(
         String computer,
         Map<Need.Kind, Set<String>> offers,
-        Set<String> unreachable,
+        Map<String, ShareReach> shares,
         Set<VmId> copies,
         Optional<LocalFolder> localFolder)
         implements HostAbilitiesBuilder.With {
-    public static final HostAbilities UNKNOWN = new HostAbilities("", Map.of(), Set.of(), Set.of(), Optional.empty());
+    public static final HostAbilities UNKNOWN = new HostAbilities("", Map.of(), Map.of(), Set.of(), Optional.empty());
 
     public HostAbilities {
         offers = Map.copyOf(offers);
-        unreachable = Set.copyOf(unreachable);
+        shares = Map.copyOf(shares);
         copies = Set.copyOf(copies);
     }
 
@@ -48,7 +49,7 @@ public record HostAbilities(
         if (noRoom.isPresent()) {
             return noRoom;
         } else if (!traits.isKnown()) {
-            return Optional.empty();
+            return storage(vm);
         }
         Optional<Tie> pin = traits.pin();
         if (pin.isPresent() && !traits.host().equalsIgnoreCase(computer)) {
@@ -85,13 +86,31 @@ public record HostAbilities(
     }
 
     private Optional<Lack> storage(VmSpec vm) {
-        if (unreachable.isEmpty()) {
-            return Optional.empty();
-        }
-        return vm.disks().stream()
-                .flatMap(disk -> Shares.of(disk.path()).stream())
-                .filter(unreachable::contains)
-                .findFirst()
+        return lostShare(vm)
                 .map(share -> new Lack("does not reach " + share, "repair the host's access to that storage"));
+    }
+
+    /** Returns a share with a disk of the VM that the host does not reach. */
+    public Optional<String> lostShare(VmSpec vm) {
+        for (ShareReach reach : shares.values()) {
+            if (reach.isLost()) {
+                return sharesOf(vm).stream()
+                        .filter(share -> reach(share).isLost())
+                        .findFirst();
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** Returns the shares that hold a VM's disks, as far as the host has been told of them. */
+    public List<String> sharesOf(VmSpec vm) {
+        return Shares.disksOf(vm).stream()
+                .flatMap(disk -> Shares.among(shares.keySet(), disk).stream())
+                .distinct()
+                .toList();
+    }
+
+    public ShareReach reach(String share) {
+        return shares.getOrDefault(share, ShareReach.UNKNOWN);
     }
 }

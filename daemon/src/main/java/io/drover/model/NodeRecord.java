@@ -30,6 +30,7 @@ import java.util.Optional;
  * @param confirmedOff the last incarnation that an operator has confirmed to be off; 0 if none
  * @param windowsPause the operation for which Drover paused it in its Windows failover cluster, until it is resumed
  * @param isVoteChosen whether an operator has said if it votes, so that the cluster does not move its vote
+ * @param faults its hardware faults, at most one for each probe
  */
 @RecordBuilder
 public record NodeRecord(
@@ -53,7 +54,8 @@ public record NodeRecord(
         boolean mayHoldEarlierLease,
         long confirmedOff,
         Optional<OperationId> windowsPause,
-        boolean isVoteChosen) {
+        boolean isVoteChosen,
+        List<HostFault> faults) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -65,6 +67,7 @@ public record NodeRecord(
     public NodeRecord {
         int surplus = Math.max(0, departures.size() - DEPARTURES_KEPT);
         departures = List.copyOf(departures.subList(surplus, departures.size()));
+        faults = List.copyOf(faults);
     }
 
     /** A node before it first joins. */
@@ -90,7 +93,8 @@ public record NodeRecord(
                 false,
                 0,
                 Optional.empty(),
-                false);
+                false,
+                List.of());
     }
 
     /** A witness before it first joins. */
@@ -162,6 +166,17 @@ public record NodeRecord(
 
     public NodeRecord withWindowsPause(Optional<OperationId> operation) {
         return NodeRecordBuilder.builder(this).windowsPause(operation).build();
+    }
+
+    public NodeRecord withFaults(List<HostFault> faults) {
+        return NodeRecordBuilder.builder(this).faults(faults).build();
+    }
+
+    /** Returns the hardware faults that nobody has cleared. */
+    public List<HostFault> openFaults() {
+        return faults.isEmpty()
+                ? faults
+                : faults.stream().filter(fault -> !fault.isCleared()).toList();
     }
 
     /** Returns a copy with one more departure. */

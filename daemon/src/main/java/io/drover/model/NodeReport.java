@@ -4,6 +4,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -46,6 +47,8 @@ import java.util.TreeMap;
  *     does not name this node
  * @param windows present if its host is in a Windows failover cluster, or may be
  * @param ensembleSize the members of the cluster's own ZooKeeper ensemble, if its server is one; 0 otherwise
+ * @param guestLoads the processors that each guest has kept busy for about a minute; idle guests are left out
+ * @param deviceFaults what is wrong with the fencing devices of other nodes
  */
 @RecordBuilder
 public record NodeReport(
@@ -83,7 +86,9 @@ public record NodeReport(
         HostAbilities abilities,
         SortedMap<VmId, Long> strays,
         Optional<WindowsMembership> windows,
-        int ensembleSize) {
+        int ensembleSize,
+        Map<VmId, Double> guestLoads,
+        Map<NodeId, String> deviceFaults) {
 
     public NodeReport {
         guests = List.copyOf(guests);
@@ -95,6 +100,8 @@ public record NodeReport(
         brokenPaths = List.copyOf(brokenPaths);
         loginServers = List.copyOf(loginServers);
         strays = Collections.unmodifiableSortedMap(new TreeMap<>(strays));
+        guestLoads = Collections.unmodifiableMap(new TreeMap<>(guestLoads));
+        deviceFaults = Map.copyOf(deviceFaults);
     }
 
     /** Returns a copy with the given renewals. */
@@ -109,6 +116,15 @@ public record NodeReport(
             worst = worst.worse(probe.level());
         }
         return worst;
+    }
+
+    /** Returns the share of the host's processors that its guests have kept busy, from 0 to about 1. */
+    public double guestLoad() {
+        double busy = 0;
+        for (double load : guestLoads.values()) {
+            busy += load;
+        }
+        return busy / Math.max(1, cpus);
     }
 
     /** Whether the node runs QEMU guests, whose machines are on record. */

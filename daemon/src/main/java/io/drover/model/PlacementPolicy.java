@@ -27,7 +27,7 @@ public record PlacementPolicy(
         @Setting(byDefault = "false", help = "whether VMs of lower priority are shut down for a VM that finds no room")
         boolean preempt,
 
-        @Setting(byDefault = "manual", help = "when memory use is evened out")
+        @Setting(byDefault = "manual", help = "when memory use is evened out, and overloaded hosts are relieved")
         BalanceMode balance,
 
         @Setting(

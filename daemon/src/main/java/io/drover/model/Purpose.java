@@ -8,7 +8,7 @@ public enum Purpose {
     HOST_SHUTDOWN,
     /** Brings VMs back to a host that has started again. */
     HOST_RETURN,
-    /** Empties a node that is unhealthy, isolated or quarantined. */
+    /** Empties a node that is unhealthy, isolated or quarantined, or takes a VM off one that has lost its storage. */
     FAILING_HOST,
     /** Shuts a VM down to make room for one of a higher priority. */
     PREEMPTION,

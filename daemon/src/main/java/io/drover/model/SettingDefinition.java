@@ -63,7 +63,9 @@ public final class SettingDefinition {
 
     /** Returns the default; empty if a value must be given. */
     public Optional<Object> byDefault() {
-        return isList || !entry.byDefault().isEmpty() ? Optional.of(read(entry.byDefault())) : Optional.empty();
+        return isList || type == ReadySign.class || !entry.byDefault().isEmpty()
+                ? Optional.of(read(entry.byDefault()))
+                : Optional.empty();
     }
 
     /** Returns the default as text; empty if there is none, or it is an empty list. */
@@ -84,6 +86,8 @@ public final class SettingDefinition {
             return most.map(to -> from + " to " + format(to)).orElse("at least " + from);
         } else if (isList) {
             return type == NodeId.class ? "nodes, separated by commas" : "VMs, separated by commas";
+        } else if (type == ReadySign.class) {
+            return ReadySign.FORMS;
         }
         List<String> words = type == boolean.class ? List.of("true", "false") : Words.of(constants());
         return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.get(words.size() - 1);
@@ -154,6 +158,8 @@ public final class SettingDefinition {
             return DurationText.parse(text);
         } else if (type == boolean.class) {
             return Words.truth(text);
+        } else if (type == ReadySign.class) {
+            return new ReadySign(text);
         }
         List<String> words = Words.of(constants());
         return constants()[words.indexOf(Words.oneOf(text, words))];

@@ -72,6 +72,15 @@ public record VmSpec(
                 help = "how long it must have run before the VMs that start after it do")
         Duration readyAfter,
 
+        @Setting(help = "what the VMs that start after it wait for as well, for up to ten minutes")
+        ReadySign readyWhen,
+
+        @Setting(
+                byDefault = "0s",
+                most = "1d",
+                help = "how long its guest may be silent before it is reset, which counts as a restart; 0: never")
+        Duration resetAfter,
+
         Optional<MachineSpec> machine,
 
         @Setting(
@@ -153,6 +162,11 @@ public record VmSpec(
         return degree() == Care.PROTECTED;
     }
 
+    /** Whether the cluster starts it on another host without being asked. */
+    public boolean failsOver() {
+        return isProtected() && priority != Priority.NO_AUTO_START;
+    }
+
     public boolean isWatched() {
         return degree() == Care.WATCHED;
     }
@@ -185,7 +199,11 @@ public record VmSpec(
         }
         List<Tie> others =
                 traits.ties().stream().filter(tie -> tie != Tie.LOCAL_FILES).toList();
-        return movedTo(plan).withTraits(traits.withTies(others).withLocalBytes(0));
+        // A target need not reach the folder in which a disk of its own is about to be made.
+        List<DiskSpec> shared = movedTo(plan).disks.stream()
+                .filter(disk -> Shares.isShared(disk.path()))
+                .toList();
+        return withDisks(shared).withTraits(traits.withTies(others).withLocalBytes(0));
     }
 
     /** Returns the VM as a live migration sees it: files in a {@link LocalFolder} go along, and need room instead. */

@@ -50,6 +50,8 @@ final class Reporting {
     private final StorageMoves storageMoves;
     private final HostLeave leave;
     private final ShareChecks shares;
+    private final DeviceTests devices;
+    private final LoadAverages guestLoads = new LoadAverages();
     private final LocalRoom localRoom;
     private final Optional<WindowsNode> windows;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
@@ -91,6 +93,8 @@ final class Reporting {
         this.leave = leave;
         this.localRoom = new LocalRoom(loop, ports.guests(), self.localFolder());
         this.shares = new ShareChecks(loop, ports.guests());
+        this.devices = new DeviceTests(
+                self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
         this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
     }
 
@@ -132,16 +136,19 @@ final class Reporting {
         if (isFirst) {
             loop.every(EVERY, this::measureAndReport);
             loop.every(WATCHFUL, this::reportWhoIsMissed);
+            devices.start();
             windows.ifPresent(WindowsNode::start);
         }
     }
 
     private void measureAndReport() {
         measuredWith = inMemory();
+        subject.ifPresent(now -> now.keeper.askAwaitedPorts());
         CompletionStage<Void> room = localRoom.refresh(inventory());
         loop.when(room.thenCompose(unused -> ports.guests().load()), (now, failure) -> {
             if (failure == null) {
                 load = now;
+                guestLoads.add(now.guestLoads());
             }
             report();
         });
@@ -211,13 +218,16 @@ final class Reporting {
 
     private void obey(NodeOrders orders) {
         answered.run();
-        shares.check(orders.sampleDisks());
+        shares.check(orders.shares());
         windows.ifPresent(node -> node.orderIs(orders.windows()));
         if (!orders.orphans().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Orphaned(orders.orphans())));
         }
         if (!orders.cleared().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Cleared(orders.cleared())));
+        }
+        if (!orders.resets().isEmpty()) {
+            subject.ifPresent(now -> now.keeper.feed(new NodeEvent.ToBeReset(orders.resets())));
         }
         if (!orders.listings().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.ToBeClustered(orders.listings())));
@@ -247,7 +257,8 @@ final class Reporting {
                     keeper.isListed(guest.vm()),
                     keeper.isExpected(guest.vm()),
                     keeper.waitsFor(guest.vm()),
-                    keeper.isWarmingUp(guest.vm())));
+                    keeper.isWarmingUp(guest.vm()),
+                    guest.vitals()));
         }
         return new NodeReport(
                 self.id(),
@@ -281,10 +292,12 @@ final class Reporting {
                 now.facts.transport(),
                 lease.keeper().brokenPaths(),
                 loginServers,
-                keeper.abilities().withUnreachable(shares.unreachable()).withLocalFolder(localRoom.latest()),
+                keeper.abilities().withShares(shares.latest()).withLocalFolder(localRoom.latest()),
                 keeper.strays(),
                 windows.flatMap(WindowsNode::membership),
-                ensembleSize);
+                ensembleSize,
+                guestLoads.rounded(),
+                devices.faults());
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

@@ -14,6 +14,7 @@ import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
@@ -83,6 +84,7 @@ final class AgentAccess implements ClusterAccess {
     private final StateWatch states;
     private final RecordStore store;
     private final Function<String, Channel> channels;
+    private final Validations validations = new Validations();
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
     private volatile GetStatusResponse lastRead = GetStatusResponse.getDefaultInstance();
@@ -156,7 +158,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse picture(ClusterView view) {
-        return StatusResponses.of(view, states::since)
+        return StatusResponses.of(view, states::since, validations.of(view))
                 .setCluster(cluster)
                 .setCoordinator(self.value())
                 .addAllOpenNodes(TlsProbe.openNodes(view))
@@ -242,7 +244,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse stale(ClusterView view) {
-        GetStatusResponse answer = StatusResponses.of(view, key -> Optional.empty())
+        GetStatusResponse answer = StatusResponses.of(view, key -> Optional.empty(), Validation.NONE)
                 .setCluster(cluster)
                 .setAnsweredBy(self.value())
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)

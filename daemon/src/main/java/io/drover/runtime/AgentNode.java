@@ -8,11 +8,13 @@ import io.drover.coordination.Coordination;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Refusal;
+import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.health.Probes;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.HealthLevel;
+import io.drover.model.HostAspect;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
@@ -65,6 +67,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     private final Hypervisor hypervisor;
     private final Reasons reasons;
     private final Workers urgent = new Workers("drover-urgent", Workers.URGENT_THREADS);
+    private final Workers checks = new Workers("drover-check", Workers.URGENT_THREADS);
     private final Probes probes;
     private final ReportLink reports;
     private final BindableService migrations;
@@ -93,11 +96,15 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         this.hypervisor = hypervisor;
         this.reasons = reasons;
         this.reports = new ReportLink(channels::to);
+        Optional<RedfishDevice> controller =
+                config.fencing().controllerOf(config.node()).map(RedfishDevice::new);
         this.probes = new Probes(
                 config.probes(),
                 config.node(),
                 () -> hypervisor.guests(),
-                aspect -> hypervisor.inspect(aspect, lease.disk().clustered().orElse(NOT_KNOWN)),
+                aspect -> aspect == HostAspect.REDFISH
+                        ? controller.orElseThrow().health()
+                        : hypervisor.inspect(aspect, lease.disk().clustered().orElse(NOT_KNOWN)),
                 new HostMemory(),
                 clock,
                 (before, after) -> probeChanged(after));
@@ -105,7 +112,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 () -> Stream.concat(probes.statuses().stream(), ownProbes.get()).toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, workers, this);
         TargetInquiries targets = new TargetInquiries(place, channels);
-        HostGuests guests = new HostGuests(hypervisor, targets, workers, urgent);
+        HostGuests guests = new HostGuests(hypervisor, targets, workers, urgent, checks);
         this.node = new Node(
                 identity(config, folder.with(lease.keeper())),
                 new NodePorts(
@@ -235,5 +242,6 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         }
         reports.close();
         urgent.close();
+        checks.close();
     }
 }

@@ -1,8 +1,11 @@
 package io.drover.runtime;
 
+import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStateChanges;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HealthFindings;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.HealthLevel;
@@ -27,6 +30,7 @@ final class StateWatch {
     private final Reasons reasons;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private VmStateChanges changes = new VmStateChanges();
+    private HealthFindings found = HealthFindings.NONE;
 
     /** Whether the next view may still show states that began under an earlier coordinator. */
     private boolean isInheriting = true;
@@ -45,10 +49,12 @@ final class StateWatch {
             boolean isProvedNow = state == NodeState.DOWN && seen.containsKey("node/" + node.id());
             note("node/" + node.id(), state.name(), isProvedNow ? Optional.of(view.now()) : now)
                     .ifPresent(before -> reasons.tell(changed(node, state, before, view)));
-            HealthLevel health = node.health();
+            HealthLevel health = HostHealth.of(node, view);
             note("health/" + node.id(), health.name(), now)
-                    .ifPresent(before -> reasons.tell(changed(node, health, before)));
+                    .ifPresent(before -> reasons.tell(changed(node, health, before, view)));
         }
+        HealthChanges.between(found, view).forEach(reasons::tell);
+        found = view.findings().health();
         VmStates states = new VmStates(view);
         for (VmId id : changes.next(view)) {
             VmRecord vm = view.vms().get(id);
@@ -69,6 +75,7 @@ final class StateWatch {
     void clear() {
         seen.clear();
         isInheriting = true;
+        found = HealthFindings.NONE;
         changes = new VmStateChanges();
     }
 
@@ -102,9 +109,9 @@ final class StateWatch {
                 severity, Topic.NODE, node.id(), words(before) + " -> " + words(state.name()) + " (" + why + ")");
     }
 
-    private static Reason changed(NodeView node, HealthLevel health, String before) {
+    private static Reason changed(NodeView node, HealthLevel health, String before, ClusterView view) {
         Severity severity = health == HealthLevel.HEALTHY ? Severity.INFO : Severity.WARNING;
-        String evidence = NodeStates.worstProbe(node)
+        String evidence = HostHealth.worst(node, view)
                 .map(probe -> " (probe " + probe.name() + ": " + probe.evidence() + ")")
                 .orElse("");
         return Reason.of(severity, Topic.HEALTH, node.id(), words(before) + " -> " + words(health.name()) + evidence);

@@ -31,7 +31,7 @@ class DocumentedCommandsTest {
     private static final Pattern END = Pattern.compile("\\s*(\\|\\|?|&&?|;|\\d?>{1,2})(\\s.*|&.*)?$");
 
     /** A command within a text of the program. */
-    private static final Pattern ADVICE = Pattern.compile("(?<=[\"' ])drover ([a-z]+)(?: ([a-z][a-z-]+))?");
+    private static final Pattern ADVICE = Pattern.compile("(?<=[\"' ])drover ([a-z][a-z-]*)(?: ([a-z][a-z-]+))?");
 
     static Stream<Path> pages() throws IOException {
         return Documentation.pages();

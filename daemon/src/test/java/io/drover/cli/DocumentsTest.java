@@ -16,6 +16,7 @@ import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
+import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostState;
@@ -90,6 +91,7 @@ class DocumentsTest {
                 RuleStatus.getDescriptor(),
                 ExplainVmResponse.getDescriptor(),
                 GetCapacityResponse.getDescriptor(),
+                GetIncidentResponse.getDescriptor(),
                 DiscoveredVm.getDescriptor(),
                 CertificateStatus.getDescriptor(),
                 HostState.getDescriptor(),
@@ -164,7 +166,9 @@ class DocumentsTest {
                 .contains("Register-ArgumentCompleter -Native -CommandName drover")
                 .contains("'node drain' = '--agents --deadline --dry-run --force")
                 .contains("'quorum' = '--agents", " add-voter force remove-voter show'")
-                .contains(" separate together'", " priority= readyAfter= restartAfterShutdown= startAfter='");
+                .contains(
+                        " separate together'",
+                        " priority= readyAfter= readyWhen= resetAfter= restartAfterShutdown= startAfter='");
         assertThat(new Run(home).drover("completion", "fish").exit()).isEqualTo(2);
     }
 

@@ -6,6 +6,7 @@ import io.drover.config.ProbeConfig.Check;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.ClusterSettings;
+import io.drover.model.HostAspect;
 import io.drover.model.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -52,7 +53,27 @@ class ConfigFileTest {
                         List.of(
                                 probe("hypervisor", new Check.HypervisorAnswers()),
                                 probe("memory", new Check.FreeMemory(0.05, 0.02)),
-                                probe("disk", new Check.Disk(path("/var/lib/drover"), 0.10, 0.05))),
+                                probe("disk", new Check.Disk(path("/var/lib/drover"), 0.10, 0.05)),
+                                new ProbeConfig(
+                                        "switches",
+                                        new Check.Host(HostAspect.SWITCHES),
+                                        Duration.ofSeconds(5),
+                                        Duration.ofSeconds(5),
+                                        3,
+                                        4,
+                                        Duration.ofSeconds(30),
+                                        true),
+                                records("hardware", HostAspect.HARDWARE),
+                                records("disks", HostAspect.DISKS),
+                                new ProbeConfig(
+                                        "pressure",
+                                        new Check.Host(HostAspect.PRESSURE),
+                                        Duration.ofSeconds(10),
+                                        Duration.ofSeconds(5),
+                                        3,
+                                        4,
+                                        Duration.ofSeconds(30),
+                                        false)),
                         new FencingConfig(Duration.ofSeconds(30), new TreeMap<>()),
                         Optional.empty(),
                         Optional.empty(),
@@ -139,7 +160,8 @@ class ConfigFileTest {
                                         Duration.ofSeconds(15),
                                         1,
                                         5,
-                                        Duration.ofMinutes(1)),
+                                        Duration.ofMinutes(1),
+                                        true),
                                 probe("data", new Check.Disk(path("/data"), 0.2, 0.025)),
                                 probe("memory", new Check.FreeMemory(0.06, 0.03)),
                                 probe("hv", new Check.HypervisorAnswers())),
@@ -170,7 +192,9 @@ class ConfigFileTest {
     void probeOfTheFileTakesThePlaceOfTheBuiltInOneOfItsName() throws IOException {
         AgentConfig config = read(MINIMAL + "probes: [{name: memory, type: memory, warningBelow: 9%}]\n");
 
-        assertThat(config.probes()).extracting(ProbeConfig::name).containsExactly("hypervisor", "memory", "disk");
+        assertThat(config.probes())
+                .extracting(ProbeConfig::name)
+                .containsExactly("hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure");
         assertThat(config.probes().get(1).check()).isEqualTo(new Check.FreeMemory(0.09, 0.02));
     }
 
@@ -195,7 +219,9 @@ class ConfigFileTest {
     void exampleFileNeedsNothingThatAPlainHostLacks() {
         AgentConfig config = ConfigFile.read(Path.of("..", "deploy", "agent.example.yaml"));
         assertThat(((HypervisorConfig.Qemu) config.hypervisor()).accelerator()).isEqualTo("auto");
-        assertThat(config.probes()).extracting(ProbeConfig::name).containsExactly("hypervisor", "memory", "disk");
+        assertThat(config.probes())
+                .extracting(ProbeConfig::name)
+                .containsExactly("hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure");
         assertThat(config.fencing().nodes()).isEmpty();
     }
 
@@ -211,7 +237,8 @@ class ConfigFileTest {
         assertThat(config.zookeeper().connect()).isEqualTo("hv1.example:2181,hv2.example:2181,hv3.example:2181");
         assertThat(config.probes())
                 .extracting(ProbeConfig::name)
-                .containsExactly("hypervisor", "memory", "disk", "raid", "data");
+                .containsExactly(
+                        "hypervisor", "memory", "disk", "switches", "hardware", "disks", "pressure", "raid", "data");
         assertThat(config.fencing().nodes().get(new NodeId("node2")))
                 .extracting(FencingConfig.Device::level)
                 .containsExactly(1, 2);
@@ -263,7 +290,12 @@ class ConfigFileTest {
 
     private static ProbeConfig probe(String name, Check check) {
         return new ProbeConfig(
-                name, check, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, 4, Duration.ofSeconds(30));
+                name, check, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, 4, Duration.ofSeconds(30), true);
+    }
+
+    private static ProbeConfig records(String name, HostAspect aspect) {
+        return new ProbeConfig(
+                name, new Check.Host(aspect), Duration.ofMinutes(2), Duration.ofMinutes(2), 1, 1, Duration.ZERO, false);
     }
 
     @Test

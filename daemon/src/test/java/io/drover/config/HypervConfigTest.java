@@ -6,7 +6,6 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.drover.config.MigrationSettings.Authentication;
 import io.drover.config.MigrationSettings.Performance;
 import io.drover.config.ProbeConfig.Check;
-import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import java.io.IOException;
 import java.net.URI;
@@ -60,18 +59,32 @@ class HypervConfigTest {
 
         assertThat(config.probes())
                 .extracting(ProbeConfig::name)
-                .containsExactly("hypervisor", "memory", "disk", "settings", "switches", "guests", "folder-1");
+                .containsExactly(
+                        "hypervisor",
+                        "memory",
+                        "disk",
+                        "settings",
+                        "switches",
+                        "guests",
+                        "hardware",
+                        "disks",
+                        "folder-1");
+        assertThat(config.probes())
+                .filteredOn(ProbeConfig::acts)
+                .extracting(ProbeConfig::name)
+                .containsExactly("hypervisor", "memory", "disk", "switches");
         assertThat(config.probes().get(3))
                 .isEqualTo(new ProbeConfig(
                         "settings",
-                        new Check.Host(HostAspect.SETTINGS, HealthLevel.WARNING),
+                        new Check.Host(HostAspect.SETTINGS),
                         Duration.ofMinutes(5),
                         Duration.ofMinutes(1),
                         1,
                         1,
-                        Duration.ZERO));
-        assertThat(config.probes().get(4).check()).isEqualTo(new Check.Host(HostAspect.SWITCHES, HealthLevel.CRITICAL));
-        assertThat(config.probes().get(6).check()).isEqualTo(new Check.Disk(own, 0.10, 0.05, HealthLevel.WARNING));
+                        Duration.ZERO,
+                        false));
+        assertThat(config.probes().get(4).check()).isEqualTo(new Check.Host(HostAspect.SWITCHES));
+        assertThat(config.probes().get(8).check()).isEqualTo(new Check.Disk(own, 0.10, 0.05));
     }
 
     @Test
@@ -83,14 +96,28 @@ class HypervConfigTest {
         assertThat(config.probes().get(4))
                 .isEqualTo(new ProbeConfig(
                         "switches",
-                        new Check.Host(HostAspect.SWITCHES, HealthLevel.WARNING),
+                        new Check.Host(HostAspect.SWITCHES),
                         Duration.ofSeconds(30),
                         Duration.ofSeconds(20),
                         3,
                         4,
-                        Duration.ofSeconds(30)));
+                        Duration.ofSeconds(30),
+                        false));
         assertThat(config.probes().get(3).interval()).isEqualTo(Duration.ofMinutes(1));
         assertThat(config.probes().get(3).window()).isEqualTo(1);
+    }
+
+    @Test
+    void aBuiltInProbeNeedsOnlyItsNameToChangeItsMode() throws IOException {
+        AgentConfig config = agent(
+                "folders: []",
+                "probes: [{name: hardware, mode: act}, {name: disks, mode: off}, {name: memory, mode: report}]");
+
+        assertThat(config.probes()).extracting(ProbeConfig::name).doesNotContain("disks");
+        assertThat(config.probes())
+                .filteredOn(ProbeConfig::acts)
+                .extracting(ProbeConfig::name)
+                .containsExactly("hypervisor", "disk", "switches", "hardware");
     }
 
     @Test

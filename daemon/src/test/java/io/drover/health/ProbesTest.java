@@ -6,9 +6,9 @@ import static org.awaitility.Awaitility.await;
 import io.drover.config.ProbeConfig;
 import io.drover.config.ProbeConfig.Check;
 import io.drover.health.MemorySource.Memory;
-import io.drover.hypervisor.HostFinding;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
 import java.io.IOException;
@@ -121,11 +121,11 @@ class ProbesTest {
 
     @Test
     void aProbeReportsItsWorstFindingUpToItsLimit() {
-        Check settings = new Check.Host(HostAspect.SETTINGS, HealthLevel.WARNING);
-        Check switches = new Check.Host(HostAspect.SWITCHES, HealthLevel.CRITICAL);
+        Check settings = new Check.Host(HostAspect.SETTINGS);
+        Check switches = new Check.Host(HostAspect.SWITCHES);
         host.set(aspect -> List.of(
                 new HostFinding(HealthLevel.HEALTHY, "put right"), new HostFinding(HealthLevel.CRITICAL, "is gone")));
-        try (Probes probes = probes(() -> {}, probe("settings", settings), probe("switches", switches))) {
+        try (Probes probes = probes(() -> {}, reporting("settings", settings), probe("switches", switches))) {
             probes.start();
             await().atMost(TIMEOUT).until(() -> status(probes, "switches").level() == HealthLevel.CRITICAL);
             await().atMost(TIMEOUT).until(() -> status(probes, "settings").level() == HealthLevel.WARNING);
@@ -138,7 +138,7 @@ class ProbesTest {
 
     @Test
     void hostThatDoesNotTellOfASideIsAWarningHoweverLongItHangs() {
-        Check switches = new Check.Host(HostAspect.SWITCHES, HealthLevel.CRITICAL);
+        Check switches = new Check.Host(HostAspect.SWITCHES);
         CountDownLatch release = new CountDownLatch(1);
         host.set(aspect -> {
             throw new IllegalStateException("no connection");
@@ -161,9 +161,21 @@ class ProbesTest {
     }
 
     @Test
+    void aHardwareFaultLastsEvenIfItIsOnlyReported() {
+        host.set(aspect -> List.of(
+                new HostFinding(HealthLevel.WARNING, "a fan"), new HostFinding(HealthLevel.CRITICAL, "DIMM 2")));
+        try (Probes probes = probes(() -> {}, reporting("hardware", new Check.Host(HostAspect.HARDWARE)))) {
+            probes.start();
+            await().atMost(TIMEOUT)
+                    .untilAsserted(() -> assertThat(status(probes, "hardware"))
+                            .isEqualTo(new ProbeStatus("hardware", HealthLevel.WARNING, "DIMM 2", NOW, true)));
+        }
+    }
+
+    @Test
     void folderThatMayOnlyWarnIsNeverCritical(@TempDir Path folder) {
-        Check gone = new Check.Disk(folder.resolve("gone"), 0.1, 0.05, HealthLevel.WARNING);
-        try (Probes probes = probes(() -> {}, probe("folder-1", gone))) {
+        Check gone = new Check.Disk(folder.resolve("gone"), 0.1, 0.05);
+        try (Probes probes = probes(() -> {}, reporting("folder-1", gone))) {
             probes.start();
             await().atMost(TIMEOUT).until(() -> status(probes, "folder-1").level() == HealthLevel.WARNING);
             assertThat(status(probes, "folder-1").evidence()).contains("there is no such folder");
@@ -213,7 +225,7 @@ class ProbesTest {
         Check command = new Check.Command(ProbeProgram.command("hang", pid.toString()));
         Duration longEnoughToStart = Duration.ofSeconds(5);
         ProbeConfig probe =
-                new ProbeConfig("raid", command, Duration.ofHours(1), longEnoughToStart, 1, 1, Duration.ZERO);
+                new ProbeConfig("raid", command, Duration.ofHours(1), longEnoughToStart, 1, 1, Duration.ZERO, true);
         try (Probes probes = probes(() -> {}, probe)) {
             probes.start();
             await().atMost(TIMEOUT).until(() -> status(probes, "raid").level() == HealthLevel.CRITICAL);
@@ -254,11 +266,11 @@ class ProbesTest {
     }
 
     private static ProbeConfig probe(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO);
+        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, true);
     }
 
     private static ProbeConfig impatient(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, INTERVAL, 1, 1, Duration.ZERO);
+        return new ProbeConfig(name, check, INTERVAL, INTERVAL, 1, 1, Duration.ZERO, true);
     }
 
     private static ProbeStatus status(Probes probes, String name) {
@@ -266,5 +278,9 @@ class ProbesTest {
                 .filter(status -> status.name().equals(name))
                 .findFirst()
                 .orElseThrow();
+    }
+
+    private static ProbeConfig reporting(String name, Check check) {
+        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, false);
     }
 }

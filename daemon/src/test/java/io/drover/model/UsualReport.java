@@ -2,6 +2,7 @@ package io.drover.model;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
@@ -48,6 +49,8 @@ public final class UsualReport {
                 HostAbilities.UNKNOWN,
                 new TreeMap<>(),
                 Optional.empty(),
-                0));
+                0,
+                Map.of(),
+                Map.of()));
     }
 }

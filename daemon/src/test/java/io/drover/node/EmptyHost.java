@@ -111,6 +111,11 @@ public class EmptyHost implements Guests, GuestMoves {
     }
 
     @Override
+    public CompletionStage<Boolean> accepts(String host, int port) {
+        return now(false);
+    }
+
+    @Override
     public CompletionStage<Long> freeSpace(String folder) {
         return now(0L);
     }

@@ -38,8 +38,14 @@ final class AgentBench extends Bench {
     @Option(names = "--idle", defaultValue = "30", description = "Seconds before memory is measured. Default: 30.")
     private int idleSeconds;
 
-    @Option(names = "--hypervisor", defaultValue = "qemu", description = "qemu or sim. Default: qemu.")
+    @Option(names = "--hypervisor", defaultValue = "qemu", description = "qemu, sim or hyperv. Default: qemu.")
     private String hypervisor = "qemu";
+
+    @Option(
+            names = "--vms",
+            defaultValue = "0",
+            description = "Measure instead what the probes cost on one host with this many VMs, for the --idle time.")
+    private int vms;
 
     private final Sample serving = new Sample();
     private final Sample joined = new Sample();
@@ -50,6 +56,12 @@ final class AgentBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(runs > 0, "--runs", runs, "> 0");
         require(idleSeconds >= 0, "--idle", idleSeconds, ">= 0");
+        if (vms > 0) {
+            try (BenchCluster cluster = BenchCluster.up(program(), folder, 1, hypervisor, vms)) {
+                ProbeCost.measure(cluster, vms, Duration.ofSeconds(idleSeconds), out(), figures);
+            }
+            return;
+        }
         List<Process> started = new ArrayList<>();
         try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, hypervisor, 0);
                 Client first = cluster.client()) {

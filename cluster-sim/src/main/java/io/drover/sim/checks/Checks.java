@@ -51,6 +51,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new SpareRoomIsKept(cluster, report));
         invariants.add(new StartsInOrder(cluster, executions, report));
         invariants.add(new QuorumIsSpared(cluster, report));
+        invariants.add(new HealthyIsTrue(cluster, report));
     }
 
     /** Starts checking a cluster. */

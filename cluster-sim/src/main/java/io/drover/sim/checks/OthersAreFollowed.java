@@ -15,7 +15,7 @@ import java.util.function.BiConsumer;
 
 /**
  * A guest that somebody has moved or started by hand is not turned off while it is its VM's only copy in memory, unless
- * an operator asks for that or its host has lost its lease.
+ * an operator asks for that, it hangs, or its host has lost its lease.
  */
 final class OthersAreFollowed extends Invariant {
     private static final Set<String> BY_DROVER = Set.of("is turned off", "shuts down");
@@ -44,7 +44,8 @@ final class OthersAreFollowed extends Invariant {
     private void ended(Truth.Change change) {
         VmId vm = change.vm();
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
-                || executions.wasAskedToStop(vm, AFTERMATH);
+                || executions.wasAskedToStop(vm, AFTERMATH)
+                || cluster.machine(change.host()).hypervisor().hasHung(vm);
         boolean isOnlyCopy = cluster.world().machines().stream()
                 .noneMatch(host -> host.hypervisor()
                         .state(vm)

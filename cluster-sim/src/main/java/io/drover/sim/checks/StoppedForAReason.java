@@ -10,7 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 
-/** An owner keeps its VM running, unless it was recently asked to stop it or its lease is about to expire. */
+/** An owner keeps its VM running, unless it was recently asked to stop it, the guest hangs, or its lease is about to expire. */
 final class StoppedForAReason extends Invariant {
     private static final Set<String> BY_DROVER =
             Set.of("is turned off", "is ended by the guard", "shuts down", "is saved");
@@ -47,6 +47,7 @@ final class StoppedForAReason extends Invariant {
     /** A slow network can deliver a request after it was cancelled, and the owner cannot know that yet. */
     private boolean isAsked(VmId vm, NodeId host) {
         return executions.wasAskedToStop(vm, HEARD)
+                || cluster.machine(host).hypervisor().hasHung(vm)
                 || cluster.agent(host)
                         .flatMap(agent -> agent.stopReadAt(vm))
                         .filter(at -> cluster.world().kernel().now() - at < HEARD)

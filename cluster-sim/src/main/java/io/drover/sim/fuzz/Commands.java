@@ -5,6 +5,7 @@ import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -15,7 +16,10 @@ import io.drover.sim.scenario.Scenario;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 
 /** Generates operator commands, including badly timed ones. */
 final class Commands {
@@ -37,6 +41,9 @@ final class Commands {
         VmId vm = chance.vm();
         return switch (trouble) {
             case GUEST_CRASH -> List.of(at(at, dice.chance(0.3) ? new Act.GuestShutdown(vm) : new Act.GuestCrash(vm)));
+            case GUEST_HANG ->
+                List.of(at(at, new Act.SetVm(vm, setting("resetAfter", dice.between(0, 30))), new Act.GuestHang(vm)));
+            case ILLNESS -> illness(node, at);
             case MIGRATE -> migrate(vm, node, at);
             case DRAIN -> drain(node, at);
             case START_STOP -> chance.pair(at, new Act.Stop(vm, dice.chance(0.5)), new Act.Start(vm));
@@ -45,6 +52,19 @@ final class Commands {
             case DISARM -> chance.pair(at, new Act.Disarm(Optional.empty(), "a test"), new Act.Arm());
             default -> throw new AssertionError("nothing that happens at a moment: " + trouble);
         };
+    }
+
+    private List<Scenario.Moment> illness(NodeId node, long at) {
+        HealthLevel[] levels = {HealthLevel.WARNING, HealthLevel.CRITICAL, HealthLevel.FATAL};
+        Act deadline = new Act.Configure(setting("health.restartAfter", dice.chance(0.5) ? 0 : dice.between(1, 10)));
+        List<Scenario.Moment> all = new ArrayList<>(List.of(at(at, deadline)));
+        all.addAll(chance.pair(
+                at, new Act.Probe(node, levels[dice.below(levels.length)]), new Act.Probe(node, HealthLevel.HEALTHY)));
+        return all;
+    }
+
+    private static SortedMap<String, String> setting(String name, long seconds) {
+        return new TreeMap<>(Map.of(name, seconds + "s"));
     }
 
     List<Scenario.Moment> migrate(VmId vm, NodeId node, long at) {

@@ -165,6 +165,9 @@ final class HistoryGenerator {
             }
         }
         on.add(all.get(dice.below(all.size())));
+        if (profile == Profile.HEALTH) {
+            on.addAll(List.of(Trouble.ILLNESS, Trouble.GUEST_HANG));
+        }
         return on;
     }
 

@@ -233,7 +233,21 @@ public enum Profile {
             Trouble.RESTART,
             Trouble.GUEST_CRASH,
             Trouble.GUEST_FAULT,
-            Trouble.LEADER_CHANGE));
+            Trouble.LEADER_CHANGE)),
+
+    /** Hosts and guests that are failing, beside those that fail. */
+    HEALTH(EnumSet.of(
+            Trouble.ILLNESS,
+            Trouble.GUEST_HANG,
+            Trouble.STORAGE,
+            Trouble.GUEST_FAULT,
+            Trouble.BAD_HYPERVISOR,
+            Trouble.POWER,
+            Trouble.NETWORK,
+            Trouble.RESTART,
+            Trouble.FREEZE,
+            Trouble.MIGRATE,
+            Trouble.DRAIN));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

@@ -123,5 +123,9 @@ enum Trouble {
     /** A maintenance run reboots all hosts in turn. */
     MAINTENANCE,
     /** All hosts go off, usually after the cluster was stopped, and come back one by one. */
-    BLACKOUT
+    BLACKOUT,
+    /** A probe finds a host failing. */
+    ILLNESS,
+    /** A guest hangs, and is to be reset. */
+    GUEST_HANG
 }

@@ -10,6 +10,7 @@ import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
+import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -34,6 +35,11 @@ final class EstateControls {
     Map<String, Consumer<ControlQuery>> requests() {
         Map<String, Consumer<ControlQuery>> all = new TreeMap<>();
         all.put("/host", this::equip);
+        all.put(
+                "/host/event",
+                query -> host(query)
+                        .systemLog()
+                        .add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO));
         all.put("/file-server", query -> hosts.site().fileServer().keepHandles(query.seconds()));
         all.put("/vm/create", this::create);
         all.put(
@@ -68,6 +74,7 @@ final class EstateControls {
                 .map(year -> ControlQuery.choice("release", "server-" + year, Equipment.Release.values()))
                 .ifPresent(equipment::install);
         query.find("processor").ifPresent(equipment::setProcessorMaker);
+        query.number("disk-health").ifPresent(host(query).systemLog()::setDiskHealth);
         query.flag("gpu").ifPresent(equipment::setGpu);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));

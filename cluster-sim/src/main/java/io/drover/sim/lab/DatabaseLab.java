@@ -61,7 +61,10 @@ public final class DatabaseLab implements AutoCloseable {
                 root,
                 new LabCluster.Layout(List.of(NODE_MIB, NODE_MIB, NODE_MIB), 3, true, Set.of()),
                 FreePorts::of,
-                LabNode::setLocalFolder);
+                node -> {
+                    node.setLocalFolder();
+                    node.setBridgeProbe();
+                });
         DatabaseLab lab = null;
         try {
             List<String> namespaces = cluster.nodes().stream()

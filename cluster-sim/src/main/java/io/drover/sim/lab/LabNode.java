@@ -41,6 +41,7 @@ final class LabNode {
     private final Map<Integer, ServerAddress> servers;
     private final long memoryMiB;
     private boolean probed;
+    private boolean checksBridges;
     private boolean hasLocalFolder;
     private boolean hasShortLease = true;
     private boolean hasSecondNetwork;
@@ -75,6 +76,10 @@ final class LabNode {
     }
 
     /** Routes other agents to this one through a proxy that can be cut. Applies to the next config written. */
+    void setBridgeProbe() {
+        checksBridges = true;
+    }
+
     void setProxied() {
         proxy = new LabProxy(grpc);
     }
@@ -214,7 +219,7 @@ final class LabNode {
                         http,
                         zookeeper(servers),
                         host,
-                        probed ? probe() : "probes: []",
+                        probed ? probe() : "probes: [" + (checksBridges ? "{name: switches}" : "") + "]",
                         fencing,
                         (hasShortLease ? "initialSettings: {lease.blip: 1250ms}\n" : "")
                                 + (hasSecondNetwork ? "leaseAddresses: [127.0.0.2]" : "")));

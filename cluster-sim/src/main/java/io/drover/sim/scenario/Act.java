@@ -2,6 +2,7 @@ package io.drover.sim.scenario;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -125,6 +126,12 @@ public sealed interface Act {
     /** A guest crashes. */
     record GuestCrash(VmId vm) implements Act {}
 
+    /** A guest's system hangs, until it is started anew. */
+    record GuestHang(VmId vm) implements Act {}
+
+    /** A host's probe called "hardware" reaches a level. */
+    record Probe(NodeId node, HealthLevel level) implements Act {}
+
     /** A guest is shut down from inside. */
     record GuestShutdown(VmId vm) implements Act {}
 
@@ -220,6 +227,9 @@ public sealed interface Act {
 
     /** End a quarantine. */
     record ClearQuarantine(NodeId node) implements Command {}
+
+    /** Clears a node's hardware faults. */
+    record ClearFaults(NodeId node) implements Command {}
 
     /** Add or remove a voter. */
     record Vote(NodeId node, boolean isVoter, boolean force) implements Command {}

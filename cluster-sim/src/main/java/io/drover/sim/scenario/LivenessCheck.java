@@ -108,7 +108,7 @@ public final class LivenessCheck {
      * Returns whether too few voters still have their state for any lease ever to be renewed. The others have lost
      * their disks, or their names have passed to second agents that are gone.
      */
-    private static boolean hasLostItsVoters(SimCluster cluster) {
+    static boolean hasLostItsVoters(SimCluster cluster) {
         Optional<VoterSet> voters = cluster.world().ensemble().truth(RecordKey.VOTERS);
         List<NodeId> replaced = cluster.namesakes().ended();
         return voters.filter(set -> set.members().stream()

@@ -5,6 +5,7 @@ import io.drover.cli.MaintenanceChecks;
 import io.drover.engine.coordinator.requests.Intake;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.FailbackMode;
 import io.drover.model.Immovable;
@@ -135,7 +136,7 @@ final class MaintenanceNight {
         if (!isOver) {
             kernel.plan(
                     kernel.now() + SECOND,
-                    () -> view().map(view -> StatusResponses.of(view, name -> Optional.empty())
+                    () -> view().map(view -> StatusResponses.of(view, name -> Optional.empty(), Validation.NONE)
                                     .setCoordinator("somebody")
                                     .build())
                             .filter(status -> !isOver && missing.apply(status).isEmpty())

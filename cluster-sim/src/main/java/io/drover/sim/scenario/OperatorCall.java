@@ -19,6 +19,7 @@ import io.drover.proto.v1.ArmRequest;
 import io.drover.proto.v1.BalanceRequest;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelVmRequest;
+import io.drover.proto.v1.ClearFaultsRequest;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -87,6 +88,11 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
             return of(
                     ClusterServiceGrpc.getClearQuarantineMethod(),
                     ClearQuarantineRequest.newBuilder().setNode(clear.node().value()),
+                    context);
+        } else if (command instanceof Act.ClearFaults clear) {
+            return of(
+                    ClusterServiceGrpc.getClearFaultsMethod(),
+                    ClearFaultsRequest.newBuilder().setNode(clear.node().value()),
                     context);
         } else if (command instanceof Act.RemoveNode remove) {
             return of(

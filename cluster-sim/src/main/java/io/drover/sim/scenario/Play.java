@@ -86,11 +86,24 @@ public final class Play {
     /** Plays a scenario, and compares its end with the expectations. */
     public static Result play(Scenario scenario, int journalKept) {
         Play play = new Play(scenario, Defects.NONE, journalKept);
-        return play.result(play.run());
+        List<Violation> broken = play.playTimeline();
+        // The result shows the end of the timeline, unless what follows has gone wrong.
+        Result result = play.result(broken);
+        List<Violation> later = broken.isEmpty() ? play.loseOneHost() : List.of();
+        return later.isEmpty() ? result : play.result(later);
     }
 
     /** Plays the scenario, once, and returns the promises that were broken. */
     public List<Violation> run() {
+        List<Violation> broken = playTimeline();
+        return broken.isEmpty() ? loseOneHost() : broken;
+    }
+
+    private List<Violation> loseOneHost() {
+        return scenario.repairAt().isPresent() ? LastLoss.play(cluster, checks, scenario.seed()) : List.of();
+    }
+
+    private List<Violation> playTimeline() {
         cluster.world().faultRates(scenario.faultRates());
         for (Scenario.GuestFault fault : scenario.faults()) {
             int times = fault.times() >= ALWAYS ? Integer.MAX_VALUE : fault.times();

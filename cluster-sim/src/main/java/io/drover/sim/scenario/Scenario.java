@@ -2,6 +2,7 @@ package io.drover.sim.scenario;
 
 import io.drover.model.BalanceMode;
 import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.VmId;
@@ -86,6 +87,7 @@ public record Scenario(
     public List<Act> repairs() {
         List<Act> acts = new ArrayList<>(List.of(new Act.RepairAll(), new Act.Arm()));
         for (ClusterPlan.Node node : plan.nodes()) {
+            acts.add(new Act.Probe(node.id(), HealthLevel.HEALTHY));
             acts.add(new Act.ClearQuarantine(node.id()));
             acts.add(new Act.Resume(node.id(), FailbackMode.NONE));
         }

@@ -189,6 +189,10 @@ public final class Stage {
             }
         } else if (act instanceof Act.GuestCrash crash) {
             world.machines().forEach(machine -> machine.hypervisor().crash(crash.vm()));
+        } else if (act instanceof Act.GuestHang hang) {
+            world.machines().forEach(machine -> machine.hypervisor().hang(hang.vm()));
+        } else if (act instanceof Act.Probe probe) {
+            machine(probe.node()).health(probe.level());
         } else if (act instanceof Act.GuestShutdown shutdown) {
             world.machines().forEach(machine -> machine.hypervisor().shutDownInside(shutdown.vm()));
         } else {

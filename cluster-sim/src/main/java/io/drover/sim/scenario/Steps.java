@@ -3,6 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
 import io.drover.model.FailbackMode;
+import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -88,6 +89,7 @@ final class Steps {
                 node,
                 Field.required("extent", ScenarioValues.constant(GuestList.Extent.values())));
         add("storage", Act.Storage.class, node, UP);
+        add("probe", Act.Probe.class, node, Field.required("level", ScenarioValues.constant(HealthLevel.values())));
         add("slowDisk", Act.SlowDisk.class, node, Field.optional("by", ScenarioValues.MOMENT, Duration.ZERO));
         add(
                 "dataFolder",
@@ -117,6 +119,7 @@ final class Steps {
                 Field.required("readable", ValueKind.TRUTH));
         add("guestShutdown", Act.GuestShutdown.class, vm);
         add("crash", Act.GuestCrash.class, vm);
+        add("hang", Act.GuestHang.class, vm);
         // The journal prints an ambush whole, and should not depend on the lines of its file.
         Field<List<Scenario.Moment>> then = new Field<>(
                 section -> read(section.sections("then")).stream()
@@ -155,6 +158,7 @@ final class Steps {
         add("fence", Act.Fence.class, node);
         add("confirmDead", Act.ConfirmDead.class, node, FORCE);
         add("clearQuarantine", Act.ClearQuarantine.class, node);
+        add("clearFaults", Act.ClearFaults.class, node);
         add("removeNode", Act.RemoveNode.class, node, FORCE);
         add("vote", Act.Vote.class, node, Field.required("voter", ValueKind.TRUTH), FORCE);
     }

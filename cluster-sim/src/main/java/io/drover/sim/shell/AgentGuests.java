@@ -108,6 +108,12 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     @Override
+    public CompletionStage<Boolean> accepts(String host, int port) {
+        // Simulated guests serve from their first moment.
+        return CompletableFuture.completedStage(true);
+    }
+
+    @Override
     public CompletionStage<Long> freeSpace(String folder) {
         return CompletableFuture.completedStage(hypervisor.localDisks().free());
     }

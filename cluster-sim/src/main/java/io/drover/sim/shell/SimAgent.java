@@ -117,14 +117,21 @@ public final class SimAgent {
     }
 
     private List<ProbeStatus> probes() {
-        List<ProbeStatus> critical = new ArrayList<>();
+        List<ProbeStatus> found = new ArrayList<>();
+        if (machine.health() != HealthLevel.HEALTHY) {
+            found.add(new ProbeStatus(
+                    "hardware",
+                    machine.health(),
+                    "a part is failing",
+                    machine.clock().instant()));
+        }
         if (!machine.reachesStorage()) {
-            critical.add(critical("storage", "the shared storage is not reached"));
+            found.add(critical("storage", "the shared storage is not reached"));
         }
         if (!machine.disk().isWell()) {
-            critical.add(critical("data", "the data folder cannot be written"));
+            found.add(critical("data", "the data folder cannot be written"));
         }
-        return critical;
+        return found;
     }
 
     private ProbeStatus critical(String probe, String evidence) {

@@ -1,6 +1,7 @@
 package io.drover.sim.world;
 
 import io.drover.model.GuestState;
+import io.drover.model.Vitals;
 import io.drover.model.VmSpec;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,9 @@ final class Guest {
 
     /** Whether the guest was shut down from inside. */
     boolean isShutDown;
+
+    /** Whether its system hangs, and has stopped its heartbeat. */
+    boolean hangs;
 
     /** How often its disks had been opened when its memory was saved. */
     int savedAfter;
@@ -38,9 +42,17 @@ final class Guest {
     /** Returns the guest as another host takes it over. */
     Guest copy() {
         Guest copy = new Guest(spec, state);
+        copy.hangs = hangs;
         copy.savedAfter = savedAfter;
         copy.intrusionsThen = intrusionsThen;
         return copy;
+    }
+
+    Vitals vitals() {
+        if (state != GuestState.RUNNING) {
+            return Vitals.UNKNOWN;
+        }
+        return hangs ? Vitals.SILENT : Vitals.BEATING;
     }
 
     boolean hasMemory() {

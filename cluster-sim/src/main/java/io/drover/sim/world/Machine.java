@@ -1,5 +1,6 @@
 package io.drover.sim.world;
 
+import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.kernel.Clock;
@@ -60,6 +61,7 @@ public final class Machine {
     private boolean isPowered = true;
     private boolean isUp = true;
     private boolean hasStorage = true;
+    private HealthLevel health = HealthLevel.HEALTHY;
     private int powerCycles;
     private final EnumMap<Step, Long> freezesBefore = new EnumMap<>(Step.class);
     private FaultRates faultRates = FaultRates.FAIR;
@@ -306,6 +308,15 @@ public final class Machine {
     /** Disconnects or reconnects shared storage. */
     public void storage(boolean isReached) {
         hasStorage = isReached;
+    }
+
+    /** Returns what a probe finds of its hardware. */
+    public HealthLevel health() {
+        return health;
+    }
+
+    public void health(HealthLevel level) {
+        health = level;
     }
 
     /** Returns the hypervisor's fault rates. */

@@ -107,7 +107,8 @@ public final class SimHypervisor {
                         : Optional.of(new GuestHardware(
                                 guest.spec.machine(), guest.spec.networks(), guest.spec.disks(), Map.of())),
                 guest.busyWith,
-                false);
+                false,
+                guest.vitals());
     }
 
     /** Returns a guest's state; empty if there is no such guest. */
@@ -306,6 +307,20 @@ public final class SimHypervisor {
         }
     }
 
+    /** Makes a guest's system hang. */
+    public void hang(VmId vm) {
+        Guest guest = guests.get(vm);
+        if (guest != null && isExecuting(vm)) {
+            guest.hangs = true;
+        }
+    }
+
+    /** Returns whether a guest hangs, or did when it was turned off. */
+    public boolean hasHung(VmId vm) {
+        Guest guest = guests.get(vm);
+        return guest != null && guest.hangs;
+    }
+
     /** Shuts a guest down from inside. */
     public void shutDownInside(VmId vm) {
         Guest guest = guests.get(vm);
@@ -391,6 +406,7 @@ public final class SimHypervisor {
         GuestState before = guest.state;
         guest.state = next;
         guest.isShutDown = false;
+        guest.hangs &= before != GuestState.OFF;
         if (guest.sending != null && !guest.hasMemory()) {
             guest.sending.lostGuest();
         }

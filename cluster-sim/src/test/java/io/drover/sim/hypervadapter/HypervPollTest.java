@@ -14,6 +14,7 @@ import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.Vitals;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -159,10 +160,12 @@ class HypervPollTest {
         hosts.misbehave("HV1", Misbehaviour.OTHER_STATE, false);
         hosts.misbehave("HV1", Misbehaviour.HEARTBEAT_LOST, true);
         assertThat(host.guests()).extracting(GuestStatus::message).containsOnly("its guest's heartbeat has stopped");
+        assertThat(host.guests()).extracting(GuestStatus::vitals).containsOnly(Vitals.SILENT);
         hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
         assertThat(host.guests())
                 .extracting(GuestStatus::message)
                 .containsOnly("its storage cannot be reached: it can only be turned off");
+        assertThat(host.guests()).extracting(GuestStatus::vitals).containsOnly(Vitals.STALLED);
     }
 
     /** The emulated host says of dynamic memory that a third of it is not needed: 35 percent. */

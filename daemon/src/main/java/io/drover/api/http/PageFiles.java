@@ -19,6 +19,7 @@ final class PageFiles {
             "discover",
             "operations",
             "timeline",
+            "incident",
             "settings",
             "actions",
             "dialog");

@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.ProbeStatus;
+import io.drover.proto.v1.ShareReach;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.util.ArrayList;
@@ -60,6 +61,13 @@ public final class NodeDetails {
                     Integer.toUnsignedString(node.getCpus()) + ", load " + Quantities.percent(node.getCpuLoad()));
         }
         details.line("vms", node.getVmsCount() == 0 ? "none" : String.join(", ", node.getVmsList()));
+        details.line("switches", String.join(", ", node.getSwitchesList()));
+        node.getSharesList().forEach(share -> details.line("storage", share.getShare() + ": " + reach(share)));
+        node.getFaultsList()
+                .forEach(fault -> details.line(
+                        "fault",
+                        Quantities.date(fault.getSince(), zone) + ", probe " + fault.getProbe() + ": "
+                                + fault.getEvidence()));
         details.line("unclustered", String.join(", ", node.getOtherVmsList()));
         details.line("migrations", Integer.toUnsignedString(node.getMigrationsRunning()) + " running");
         details.line("incarnation", Long.toUnsignedString(node.getIncarnation()));
@@ -71,6 +79,15 @@ public final class NodeDetails {
             lines.addAll(probes(node, at, colours));
         }
         return lines;
+    }
+
+    private static String reach(ShareReach share) {
+        return switch (share.getState()) {
+            case SHARE_STATE_REACHED -> "read in " + Quantities.duration(share.getTime());
+            case SHARE_STATE_MISSING -> "not reached";
+            case SHARE_STATE_HUNG -> "does not answer";
+            case SHARE_STATE_UNKNOWN, SHARE_STATE_UNSPECIFIED, UNRECOGNIZED -> "not checked yet";
+        };
     }
 
     private static String vote(NodeStatus node) {

@@ -7,6 +7,7 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.MigrationResult;
 import io.drover.proto.v1.MoveProgress;
+import io.drover.proto.v1.Outlook;
 import io.drover.proto.v1.VmFailure;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmStatus;
@@ -36,6 +37,12 @@ public final class VmDetails {
         details.line("care", StateLabels.care(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
         details.line("node", vm.getNode().isEmpty() ? "none" : vm.getNode());
+        if (vm.hasFailover()) {
+            Outlook outlook = vm.getFailover();
+            details.line(
+                    "failover",
+                    outlook.getPossible() ? "to " + outlook.getTarget() : "not possible: " + outlook.getWhy());
+        }
         details.line("drained from", vm.getDrainedFrom());
         details.line("generation", Long.toUnsignedString(vm.getGeneration()));
         details.line("memory", Quantities.bytes(vm.getMemory()));

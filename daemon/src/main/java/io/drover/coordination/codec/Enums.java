@@ -24,8 +24,10 @@ import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.RuleScope;
 import io.drover.model.Severity;
+import io.drover.model.ShareReach;
 import io.drover.model.StepState;
 import io.drover.model.Tie;
+import io.drover.model.Vitals;
 import io.drover.model.VmState;
 import io.drover.proto.v1.VmPriority;
 
@@ -86,6 +88,11 @@ public final class Enums {
             new EnumMapping<>(Severity.class, io.drover.proto.v1.Severity.class);
     public static final EnumMapping<ProblemKind, io.drover.proto.v1.ProblemKind> PROBLEM_KIND =
             new EnumMapping<>(ProblemKind.class, io.drover.proto.v1.ProblemKind.class);
+
+    public static final EnumMapping<Vitals, io.drover.proto.v1.Vitals> VITALS =
+            new EnumMapping<>(Vitals.class, io.drover.proto.v1.Vitals.class);
+    public static final EnumMapping<ShareReach.State, io.drover.proto.v1.ShareState> SHARE_STATE =
+            new EnumMapping<>(ShareReach.State.class, io.drover.proto.v1.ShareState.class);
 
     private Enums() {}
 }

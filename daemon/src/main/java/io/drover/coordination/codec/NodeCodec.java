@@ -2,10 +2,12 @@ package io.drover.coordination.codec;
 
 import io.drover.model.Assignment;
 import io.drover.model.Assignments;
+import io.drover.model.HostFault;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.ProbeStatus;
 import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
 import io.drover.platform.messages.Times;
@@ -45,6 +47,7 @@ public final class NodeCodec {
                 .setConfirmedOff(node.confirmedOff())
                 .setWindowsPause(IdCodec.orEmpty(node.windowsPause()))
                 .setStrangers(toProto(node.unmanaged()));
+        node.faults().forEach(fault -> message.addFaults(toProto(fault)));
         if (node.isVoteChosen()) {
             message.setVoteChosen(true);
         }
@@ -88,7 +91,28 @@ public final class NodeCodec {
                 message.getMayHoldEarlierLease(),
                 message.getConfirmedOff(),
                 IdCodec.operation(message.getWindowsPause()),
-                message.getVoteChosen());
+                message.getVoteChosen(),
+                message.getFaultsList().stream().map(NodeCodec::fromProto).toList());
+    }
+
+    public static io.drover.proto.v1.HostFault toProto(HostFault fault) {
+        return io.drover.proto.v1.HostFault.newBuilder()
+                .setProbe(fault.found().name())
+                .setLevel(Enums.HEALTH_LEVEL.toProto(fault.found().level()))
+                .setEvidence(fault.found().evidence())
+                .setSince(Times.toProto(fault.found().since()))
+                .setCleared(fault.isCleared())
+                .build();
+    }
+
+    private static HostFault fromProto(io.drover.proto.v1.HostFault message) {
+        ProbeStatus found = new ProbeStatus(
+                message.getProbe(),
+                Enums.HEALTH_LEVEL.fromProto(message.getLevel()),
+                message.getEvidence(),
+                Times.fromProto(message.getSince()),
+                true);
+        return new HostFault(found, message.getCleared());
     }
 
     private static Optional<Instant> expectedBack(io.drover.proto.v1.NodeRecord message) {

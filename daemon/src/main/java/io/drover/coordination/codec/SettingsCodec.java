@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.FeatureLevel;
 import io.drover.model.ForcedQuorum;
+import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.ClusterSettingsRecord;
@@ -15,6 +16,9 @@ import java.util.Optional;
 public final class SettingsCodec {
     private static final SettingFields FIELDS =
             new SettingFields(ClusterSettings.SETTINGS, ClusterSettingsRecord.getDescriptor());
+
+    private static final SettingFields HEALTH =
+            new SettingFields(HealthPolicy.SETTINGS, io.drover.proto.v1.HealthPolicy.getDescriptor());
 
     private SettingsCodec() {}
 
@@ -28,6 +32,7 @@ public final class SettingsCodec {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
         settings.maintenance().map(PlacementCodec::toProto).ifPresent(message::setMaintenance);
+        HEALTH.write(HealthPolicy.SETTINGS.values(settings.health()), message.getHealthBuilder());
         return FIELDS.write(ClusterSettings.SETTINGS.values(settings), message)
                 .setLease(PolicyCodec.toProto(settings.lease()))
                 .setFailover(PolicyCodec.toProto(settings.failover()))
@@ -60,6 +65,7 @@ public final class SettingsCodec {
                                 ? Optional.of(fromProto(message.getForcedQuorum()))
                                 : Optional.empty())
                 .placement(PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()))
+                .health(HealthPolicy.SETTINGS.with(HealthPolicy.DEFAULTS, HEALTH.read(message.getHealth())))
                 .maintenance(
                         message.hasMaintenance()
                                 ? Optional.of(PlacementCodec.fromProto(message.getMaintenance()))

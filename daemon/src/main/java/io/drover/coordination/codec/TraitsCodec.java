@@ -3,13 +3,17 @@ package io.drover.coordination.codec;
 import io.drover.model.HostAbilities;
 import io.drover.model.LocalFolder;
 import io.drover.model.Need;
+import io.drover.model.ShareReach;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
+import io.drover.platform.messages.Times;
 import java.util.Collection;
 import java.util.EnumMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
@@ -43,7 +47,7 @@ public final class TraitsCodec {
     public static io.drover.proto.v1.HostAbilities toProto(HostAbilities host) {
         io.drover.proto.v1.HostAbilities.Builder message = io.drover.proto.v1.HostAbilities.newBuilder()
                 .setComputer(host.computer())
-                .addAllUnreachable(host.unreachable());
+                .addAllShares(toProto(host.shares()));
         host.offers().forEach((kind, values) -> message.addOffers(toProto(kind, values)));
         host.copies().forEach(vm -> message.addCopies(vm.value()));
         host.localFolder()
@@ -61,11 +65,32 @@ public final class TraitsCodec {
         return new HostAbilities(
                 message.getComputer(),
                 offers,
-                Set.copyOf(message.getUnreachableList()),
+                message.getSharesList().stream()
+                        .collect(Collectors.toMap(
+                                share -> share.getShare(), TraitsCodec::fromProto, (first, again) -> first)),
                 message.getCopiesList().stream().map(VmId::new).collect(Collectors.toSet()),
                 message.getLocalFolder().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())));
+    }
+
+    /** Returns the shares sorted by name. */
+    public static List<io.drover.proto.v1.ShareReach> toProto(Map<String, ShareReach> shares) {
+        return new TreeMap<>(shares)
+                .entrySet().stream()
+                        .map(share -> io.drover.proto.v1.ShareReach.newBuilder()
+                                .setShare(share.getKey())
+                                .setState(Enums.SHARE_STATE.toProto(
+                                        share.getValue().state()))
+                                .setTime(Times.toProto(share.getValue().time()))
+                                .build())
+                        .toList();
+    }
+
+    private static ShareReach fromProto(io.drover.proto.v1.ShareReach message) {
+        return new ShareReach(
+                Enums.SHARE_STATE.find(message.getState()).orElse(ShareReach.State.UNKNOWN),
+                Times.fromProto(message.getTime()));
     }
 
     private static io.drover.proto.v1.Need toProto(Need.Kind kind, Collection<String> values) {

@@ -112,6 +112,7 @@ final class ActionResults {
                 // This stop is not a VM failure, and the VM may be asked to run again.
                 vm.memory = vm.memory.withStartable(true);
             }
+            case RESET -> vm.becomes(GuestState.OFF);
             case FORGET -> vm.seen = null;
             case RECOVERY_DESTROY -> {
                 // An incomplete copy proves nothing: a late call may have prepared it after the guest had run here.
@@ -120,7 +121,7 @@ final class ActionResults {
                 }
                 vm.seen = null;
             }
-            case HAND_OVER, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
+            case HAND_OVER, TRY_DISKS, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
                 /* A look will tell. */
             }
         }
@@ -128,7 +129,7 @@ final class ActionResults {
 
     void failed(TrackedVm vm, long id, FailureKind kind, String text, String remedy) {
         PendingAction action = ended(vm, id);
-        if (action == null || kind == FailureKind.NO_LEASE) {
+        if (action == null || kind == FailureKind.NO_LEASE || action.kind() == PendingAction.Kind.TRY_DISKS) {
             return;
         }
         if (action.isStart() && locks.waits(vm, kind, text)) {

@@ -61,6 +61,7 @@ final class Actions {
         return duty instanceof Duty.Start
                 || duty instanceof Duty.Restore
                 || duty instanceof Duty.Resume
+                || duty instanceof Duty.TryDisks
                 || duty instanceof Duty.Send;
     }
 
@@ -77,6 +78,12 @@ final class Actions {
             call(vm, PendingAction.Kind.RESTORE, "is restored", Duration.ZERO);
         } else if (duty instanceof Duty.Resume) {
             call(vm, PendingAction.Kind.RESUME, "is resumed", Duration.ZERO);
+        } else if (duty instanceof Duty.TryDisks) {
+            AilingGuests.triesDisks(vm, core.now);
+            call(vm, PendingAction.Kind.TRY_DISKS, "", Duration.ZERO);
+        } else if (duty instanceof Duty.Reset) {
+            vm.wasReset = true;
+            call(vm, PendingAction.Kind.RESET, "is silent, and is reset", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop && stop.grace().isZero()) {
             call(vm, PendingAction.Kind.STOP, "is turned off", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop) {
@@ -130,10 +137,10 @@ final class Actions {
             case START ->
                 new NodeDecision.Start(vm.id, id, vm.seenRecord().record().spec());
             case RESTORE -> new NodeDecision.Control(vm.id, id, GuestControl.RESTORE);
-            case RESUME, RECOVERY_RESUME -> new NodeDecision.Control(vm.id, id, GuestControl.RESUME);
+            case RESUME, RECOVERY_RESUME, TRY_DISKS -> new NodeDecision.Control(vm.id, id, GuestControl.RESUME);
             case PAUSE -> new NodeDecision.Control(vm.id, id, GuestControl.PAUSE);
             case SAVE, SET_ASIDE -> new NodeDecision.Control(vm.id, id, GuestControl.SAVE);
-            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF -> new NodeDecision.Stop(vm.id, id, grace);
+            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF, RESET -> new NodeDecision.Stop(vm.id, id, grace);
             case FORGET, RECOVERY_DESTROY -> new NodeDecision.Forget(vm.id, id);
             case HAND_OVER ->
                 new NodeDecision.HandOver(

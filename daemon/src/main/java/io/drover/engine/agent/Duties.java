@@ -178,7 +178,8 @@ public final class Duties {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();
         }
-        return Optional.of(failed(record, "was found not running", settings, now));
+        String why = "was found not running" + (guest.ending().isEmpty() ? "" : ": " + guest.ending());
+        return Optional.of(failed(record, why, settings, now));
     }
 
     /** Records a failure using the default settings. */

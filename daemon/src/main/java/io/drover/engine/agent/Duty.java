@@ -29,6 +29,12 @@ public sealed interface Duty {
     /** Resume a guest that was paused because the lease was expiring. */
     record Resume() implements Duty {}
 
+    /** Let a guest that its hypervisor has stopped for a disk error try again. */
+    record TryDisks() implements Duty {}
+
+    /** Turn a silent guest off. That counts as a failure, so it starts again within its limits. */
+    record Reset() implements Duty {}
+
     /** Ask the guest to shut down, then turn it off. With zero grace, turn it off immediately. */
     record Stop(Duration grace) implements Duty {}
 

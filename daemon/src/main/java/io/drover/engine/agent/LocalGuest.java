@@ -17,6 +17,7 @@ import java.util.Optional;
  * @param hasSession a migration of the VM is in progress here
  * @param notBefore the earliest time to attempt a start
  * @param lateStartUntil until when a failed or abandoned start may still take effect
+ * @param ending why it is off, if it is and that is known
  */
 @RecordBuilder
 public record LocalGuest(
@@ -26,14 +27,15 @@ public record LocalGuest(
         Optional<Attempt> seen,
         boolean hasSession,
         Optional<Instant> notBefore,
-        Optional<Instant> lateStartUntil) {
+        Optional<Instant> lateStartUntil,
+        String ending) {
 
     /** One attempt by an operation to migrate the VM. */
     public record Attempt(OperationId operation, int number) {}
 
     /** The state of a newly discovered VM. */
-    public static final LocalGuest UNKNOWN =
-            new LocalGuest(Optional.empty(), false, false, Optional.empty(), false, Optional.empty(), Optional.empty());
+    public static final LocalGuest UNKNOWN = new LocalGuest(
+            Optional.empty(), false, false, Optional.empty(), false, Optional.empty(), Optional.empty(), "");
 
     public LocalGuest shutDown(boolean isShutDown) {
         return LocalGuestBuilder.builder(this).isShutDown(isShutDown).build();
@@ -42,6 +44,10 @@ public record LocalGuest(
     /** Returns a copy with the state that the hypervisor now reports. */
     public LocalGuest seenAs(Optional<GuestState> state) {
         return LocalGuestBuilder.builder(this).state(state).build();
+    }
+
+    public LocalGuest withEnding(String why) {
+        return LocalGuestBuilder.builder(this).ending(why).build();
     }
 
     public LocalGuest withStartable(boolean startable) {

@@ -9,6 +9,7 @@ import io.drover.model.LeaseState;
 import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.ReadySign;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import java.time.Duration;
@@ -67,6 +68,7 @@ public final class NodeCore {
     private final StartQueue starts;
     private final Surveys surveys;
     private final LockedStorage locks;
+    private final AilingGuests ailing;
     private Instant wakeAt = Instant.MAX;
     private Instant unmanagedAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
@@ -97,7 +99,8 @@ public final class NodeCore {
         selfFencing = new SelfFencing(core, actions);
         starts = new StartQueue(core);
         surveys = new Surveys(core);
-        reconciler = new VmReconciler(core, actions, results, selfFencing, starts, surveys);
+        ailing = new AilingGuests(core);
+        reconciler = new VmReconciler(core, actions, results, selfFencing, starts, surveys, ailing);
     }
 
     /**
@@ -184,6 +187,10 @@ public final class NodeCore {
             orphaned.vms().forEach(vm -> known(vm).ifPresent(locks::closeHandles));
         } else if (event instanceof NodeEvent.Cleared cleared) {
             cleared.vms().forEach(vm -> known(vm).ifPresent(starts::clear));
+        } else if (event instanceof NodeEvent.ToBeReset silent) {
+            silent.vms().forEach(vm -> known(vm).ifPresent(ailing::order));
+        } else if (event instanceof NodeEvent.Ready ready) {
+            known(ready.vm()).ifPresent(vm -> vm.signAwaitedUntil = Instant.MIN);
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
             watched.read(WatchedRecord.NODE);
@@ -434,11 +441,22 @@ public final class NodeCore {
         return known(vm).map(TrackedVm::waitsFor).orElse("");
     }
 
-    /** Returns whether this node started a VM less than its {@code readyAfter} ago. */
+    /** Returns whether this node has started a VM whose {@code readyAfter} or {@code readyWhen} is still to come. */
     public boolean isWarmingUp(VmId vm) {
         return known(vm)
-                .filter(found -> found.is(GuestState.RUNNING) && core.now.isBefore(found.readyAt))
+                .filter(found -> found.is(GuestState.RUNNING))
+                .filter(found -> core.now.isBefore(found.readyAt) || core.now.isBefore(found.signAwaitedUntil))
                 .isPresent();
+    }
+
+    /** Returns the ports whose opening calls for a {@link NodeEvent.Ready}. */
+    public Map<VmId, ReadySign> awaitedPorts() {
+        Map<VmId, ReadySign> ports = new TreeMap<>();
+        core.vms.values().stream()
+                .filter(vm -> core.now.isBefore(vm.signAwaitedUntil) && vm.record != null && vm.is(GuestState.RUNNING))
+                .forEach(vm -> ports.put(vm.id, vm.seenRecord().record().spec().readyWhen()));
+        ports.values().removeIf(sign -> !sign.isPort());
+        return ports;
     }
 
     private List<VmId> names(Predicate<TrackedVm> which) {

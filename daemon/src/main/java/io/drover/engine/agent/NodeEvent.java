@@ -116,6 +116,16 @@ public sealed interface NodeEvent {
         }
     }
 
+    /** The coordinator says that these guests have been silent for long enough. */
+    record ToBeReset(List<VmId> vms) implements NodeEvent {
+        public ToBeReset {
+            vms = List.copyOf(vms);
+        }
+    }
+
+    /** The port of a guest's {@code readyWhen} accepts connections. */
+    record Ready(VmId vm) implements NodeEvent {}
+
     /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 

@@ -28,6 +28,10 @@ record PendingAction(
         RESTORE,
         /** Resumes a guest after the lease is regained. */
         RESUME,
+        /** Resumes a guest that was stopped for a disk error, which may come again at once. */
+        TRY_DISKS,
+        /** Turns off a silent guest. */
+        RESET,
         /** Pauses a guest to self-fence. */
         PAUSE,
         /** Asks a guest to shut down, and turns it off if it takes too long. */
@@ -79,7 +83,8 @@ record PendingAction(
         return switch (kind) {
             case START -> "could not be started";
             case RESTORE -> "could not be restored";
-            case RESUME, RECOVERY_RESUME -> "could not be resumed";
+            case RESUME, RECOVERY_RESUME, TRY_DISKS -> "could not be resumed";
+            case RESET -> "could not be reset";
             case PAUSE -> "could not be paused";
             case SHUT_DOWN -> "could not be shut down";
             case STOP, TURN_OFF -> "could not be turned off";

@@ -11,6 +11,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.TimeOrder;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -125,6 +126,20 @@ final class TrackedVm {
 
     /** When the guest that this node started is ready for its dependents; {@link Instant#MAX} until it runs. */
     Instant readyAt = Instant.MIN;
+
+    /** Until when the guest is not ready without the sign of its {@code readyWhen}. */
+    Instant signAwaitedUntil = Instant.MIN;
+
+    /** The coordinator has ordered a reset, and that has not been considered yet. */
+    boolean isToBeReset;
+
+    /** Drover has turned the guest off to reset it, and it has not run since. */
+    boolean wasReset;
+
+    /** How often the guest has been told to try its failed disks again, and when that is next due. */
+    int diskTries;
+
+    Instant diskTryAt = Instant.MIN;
 
     /** The guest has been registered here during this stay, so the registration is not stale. */
     boolean isRegisteredAnew;
@@ -316,6 +331,10 @@ final class TrackedVm {
         return seen != null && seen.state() == state;
     }
 
+    boolean is(Vitals vitals) {
+        return seen != null && seen.vitals() == vitals;
+    }
+
     Optional<GuestState> state() {
         return seen == null ? Optional.empty() : Optional.of(seen.state());
     }
@@ -361,8 +380,16 @@ final class TrackedVm {
 
     LocalGuest local() {
         return memory.seenAs(state())
-                .shutDown(seen != null && seen.isShutDown())
+                .shutDown(seen != null && seen.isShutDown() && !wasReset)
+                .withEnding(ending())
                 .withSession(hasSession);
+    }
+
+    private String ending() {
+        if (wasReset) {
+            return "it was silent, and has been reset";
+        }
+        return seen == null ? "" : seen.message();
     }
 
     /** Returns whether the VM no longer needs tracking. */

@@ -4,7 +4,10 @@ import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Phase;
+import io.drover.model.ReadySign;
+import io.drover.model.Vitals;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -22,6 +25,7 @@ final class VmReconciler {
     private final StartQueue starts;
     private final OutsideActs outsideActs;
     private final Surveys surveys;
+    private final AilingGuests ailing;
 
     VmReconciler(
             CoreState core,
@@ -29,7 +33,8 @@ final class VmReconciler {
             ActionResults results,
             SelfFencing selfFencing,
             StartQueue starts,
-            Surveys surveys) {
+            Surveys surveys,
+            AilingGuests ailing) {
         this.core = core;
         this.actions = actions;
         this.results = results;
@@ -37,6 +42,7 @@ final class VmReconciler {
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
         this.surveys = surveys;
+        this.ailing = ailing;
     }
 
     /** Until this time, a guest that looks off or saved may still be starting, so its VM is not released. */
@@ -72,9 +78,8 @@ final class VmReconciler {
         if (vm.is(GuestState.RUNNING)) {
             vm.memory = vm.memory.withStartable(false);
             vm.isCleared = false;
-            if (vm.readyAt.equals(Instant.MAX)) {
-                vm.readyAt = core.in(seen.record().spec().readyAfter());
-            }
+            vm.wasReset = false;
+            followReadiness(vm, seen.record().spec());
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
         }
@@ -106,6 +111,17 @@ final class VmReconciler {
                 });
     }
 
+    private void followReadiness(TrackedVm vm, VmSpec spec) {
+        if (vm.readyAt.equals(Instant.MAX)) {
+            vm.readyAt = core.in(spec.readyAfter());
+            vm.signAwaitedUntil = core.in(ReadySign.PATIENCE);
+        }
+        boolean beats = spec.readyWhen().equals(ReadySign.HEARTBEAT) && vm.is(Vitals.BEATING);
+        if (beats || spec.readyWhen().equals(ReadySign.NONE)) {
+            vm.signAwaitedUntil = Instant.MIN;
+        }
+    }
+
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */
     private boolean isStartOfAssigned(TrackedVm vm, SeenVm seen, Duty duty) {
         return seen.record().phase() instanceof Phase.Assigned
@@ -125,6 +141,7 @@ final class VmReconciler {
                 .duty(vm, seen, isHeld)
                 .or(() -> outsideActs.duty(vm, seen, isHeld))
                 .or(() -> isHeld ? selfFencing.duty(vm, seen) : Optional.empty())
+                .or(() -> ailing.duty(vm, seen))
                 .or(() -> handOver(vm, seen))
                 .or(() -> core.duties.next(seen.record(), local(vm), core.settings, core.now));
         return next.filter(duty -> !(duty instanceof Duty.LeaveAlone)).or(() -> description(vm, seen));

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
 import io.drover.engine.coordinator.failover.VoterSpread;
 import io.drover.engine.coordinator.failover.Voters;
+import io.drover.engine.coordinator.health.HostFaults;
 import io.drover.engine.coordinator.requests.Arming;
 import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Upgrades;
@@ -15,6 +16,7 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.BalancePlanner;
+import io.drover.engine.coordinator.scheduling.automatic.CutOffVms;
 import io.drover.engine.coordinator.scheduling.automatic.Evacuations;
 import io.drover.engine.coordinator.scheduling.automatic.Failback;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
@@ -68,6 +70,8 @@ public final class Coordinator {
         // The drain's first moves come next round: an operation is stored before anything is done for it.
         ShutdownDrain.advance(round);
         RebootFailback.advance(round);
+        HostFaults.advance(round);
+        CutOffVms.advance(round);
         Evacuations.advance(round);
         WindowsDrains.advance(round);
         Starts.whatShouldRun(round);

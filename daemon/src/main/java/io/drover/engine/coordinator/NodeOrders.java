@@ -4,8 +4,10 @@ import io.drover.model.VmId;
 import io.drover.model.WindowsOrder;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedSet;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -14,26 +16,29 @@ import java.util.TreeSet;
  * @param cancellations moves to cancel
  * @param listings running guests that are about to be clustered; the node must record that its lease covers them and
  *     confirm this in its next report
- * @param sampleDisks a few disks of each share that VMs use; the node reports the shares of which it reaches none
+ * @param shares the shares that VMs use, each with a few of its disks; the node reports how it reaches them
  * @param orphans the node's VMs that wait for their files, and whose former host is still proved dead
  * @param windows what its Windows failover cluster is to do
  * @param cleared the node's VMs that have waited for their dependencies, and may start now
+ * @param resets the node's guests that are to be reset, if they are still silent
  */
 public record NodeOrders(
         List<CancelOrder> cancellations,
         SortedSet<VmId> listings,
-        List<String> sampleDisks,
+        Map<String, List<String>> shares,
         List<VmId> orphans,
         Optional<WindowsOrder> windows,
-        List<VmId> cleared) {
+        List<VmId> cleared,
+        List<VmId> resets) {
     public static final NodeOrders NONE =
-            new NodeOrders(List.of(), new TreeSet<>(), List.of(), List.of(), Optional.empty(), List.of());
+            new NodeOrders(List.of(), new TreeSet<>(), Map.of(), List.of(), Optional.empty(), List.of(), List.of());
 
     public NodeOrders {
         cancellations = List.copyOf(cancellations);
         listings = Collections.unmodifiableSortedSet(new TreeSet<>(listings));
-        sampleDisks = List.copyOf(sampleDisks);
+        shares = Collections.unmodifiableMap(new TreeMap<>(shares));
         orphans = List.copyOf(orphans);
         cleared = List.copyOf(cleared);
+        resets = List.copyOf(resets);
     }
 }

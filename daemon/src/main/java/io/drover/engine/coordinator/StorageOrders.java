@@ -12,31 +12,67 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Derives the {@link NodeOrders} that concern shared storage. */
 public final class StorageOrders {
     /** A host lacks a share only if it misses this many of its disks, or all that VMs use. */
     private static final int SAMPLES = 3;
 
+    private static final int FOLDERS_MAX = 32;
+
     private StorageOrders() {}
 
-    /** Returns a few disks of each share, those of VMs that run first, because they are sure to exist. */
-    public static List<String> sampleDisks(VmIndex vms) {
-        Map<String, List<String>> byShare = new TreeMap<>();
-        vms.values().stream()
-                .filter(vm -> vm.spec().traits().isKnown())
+    /**
+     * Returns the shares that VMs use, each with a few of its disks. Those of VMs that run come first, because they are
+     * sure to exist.
+     */
+    public static Map<String, List<String>> samples(VmIndex vms) {
+        List<String> disks = vms.values().stream()
+                .filter(StorageOrders::hasBeenDescribed)
                 .sorted(Comparator.comparing(vm -> !(vm.phase() instanceof Phase.Placed)))
-                .flatMap(vm -> vm.spec().disks().stream())
-                .forEach(disk -> Shares.of(disk.path())
-                        .map(share -> byShare.computeIfAbsent(share, unused -> new ArrayList<>()))
-                        .filter(samples -> samples.size() < SAMPLES)
-                        .ifPresent(samples -> samples.add(disk.path())));
-        return byShare.values().stream().flatMap(List::stream).toList();
+                .flatMap(vm -> Shares.disksOf(vm.spec()).stream())
+                .toList();
+        Set<String> shares = new HashSet<>(folders(disks));
+        disks.forEach(disk -> Shares.of(disk).ifPresent(shares::add));
+        Map<String, List<String>> samples = new TreeMap<>();
+        disks.forEach(disk -> Shares.among(shares, disk)
+                .map(share -> samples.computeIfAbsent(share, unused -> new ArrayList<>()))
+                .filter(few -> few.size() < SAMPLES)
+                .ifPresent(few -> few.add(disk)));
+        return samples;
+    }
+
+    /** Until a host has described a VM, its paths may be mistyped. */
+    private static boolean hasBeenDescribed(VmRecord vm) {
+        return vm.spec().traits().isKnown() || vm.spec().disks().stream().anyMatch(disk -> disk.size() > 0);
+    }
+
+    /** Returns the folders of Linux disks. If there are too many to check, the deepest give way to their parents. */
+    private static Set<String> folders(List<String> disks) {
+        Set<String> folders = disks.stream()
+                .filter(disk -> disk.startsWith("/"))
+                .map(Shares::folderOf)
+                .collect(Collectors.toSet());
+        while (folders.size() > FOLDERS_MAX) {
+            long deepest =
+                    folders.stream().mapToLong(StorageOrders::depth).max().orElseThrow();
+            folders = folders.stream()
+                    .map(folder -> depth(folder) == deepest ? Shares.folderOf(folder) : folder)
+                    .collect(Collectors.toSet());
+        }
+        return folders;
+    }
+
+    private static long depth(String folder) {
+        return folder.chars().filter(character -> character == '/').count();
     }
 
     /**

@@ -16,7 +16,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Stream;
 
 /**
- * Finds a few moves that grant wishes, and then a few that even out the share of memory in use. Each of those takes a
+ * Finds a few moves that unload processors or grant wishes, and then a few that even out the share of memory in use. Each of those takes a
  * VM from the fullest host to the emptiest that suits it at least as well. A host either gives or takes, so the moves
  * can run in any order, and a VM moves once. VMs that an enforced rule keeps together stay. Used by one thread, for one
  * plan.
@@ -79,6 +79,7 @@ public final class Balancer {
         for (NodeId node : hosts.stream().map(Host::id).toList()) {
             movable.apply(node).stream()
                     .filter(vm -> Placement.hasWishes(vm, affinity) && !affinity.isGrouped(vm.id()))
+                    .filter(vm -> host(node).vms().contains(vm.id()))
                     .sorted(VmSpec.MOST_IMPORTANT_FIRST)
                     .forEach(vm -> grantWish(vm, host(node)));
         }
@@ -95,6 +96,33 @@ public final class Balancer {
                 .filter(target -> mayAdd(new PlanChecker.Move(vm, source.id(), target.id())))
                 .findFirst()
                 .ifPresent(target -> shift(vm, source, target, "it suits its rules or its preferred owners better; "));
+    }
+
+    /**
+     * Plans one move away from a host whose processors are overloaded, to a host that suits the VM at least as well.
+     *
+     * @param vms the VMs whose move would help, best first
+     * @param why the reason, ending in a semicolon and a space
+     */
+    public void unload(NodeId node, List<VmSpec> vms, String why) {
+        Optional<Host> open =
+                hosts.stream().filter(host -> host.id().equals(node)).findFirst();
+        if (open.isEmpty() || shifts.size() == MOVES_MAX || has(PlanChecker.Move::target, open.get())) {
+            return;
+        }
+        Host source = open.get();
+        for (VmSpec vm : vms) {
+            Optional<Host> found = hosts.stream()
+                    .filter(target -> !target.id().equals(node) && !affinity.isGrouped(vm.id()))
+                    .filter(target -> target.health() == HealthLevel.HEALTHY && !has(PlanChecker.Move::source, target))
+                    .filter(target -> suits(vm, source, target))
+                    .filter(target -> mayAdd(new PlanChecker.Move(vm, node, target.id())))
+                    .findFirst();
+            if (found.isPresent()) {
+                shift(vm, source, found.get(), why);
+                return;
+            }
+        }
     }
 
     private Host host(NodeId node) {
@@ -116,6 +144,11 @@ public final class Balancer {
             }
         }
         return List.copyOf(shifts);
+    }
+
+    /** Whether any move has been planned so far. */
+    public boolean hasMoves() {
+        return !shifts.isEmpty();
     }
 
     /** Whether the hosts are even, after the moves planned so far. */

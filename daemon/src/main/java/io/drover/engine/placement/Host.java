@@ -15,6 +15,7 @@ import java.util.Set;
  * A node as placement sees it.
  *
  * @param closed why it accepts no VMs; empty if it accepts them
+ * @param health worse than healthy if it is to be avoided
  * @param memoryTotal in bytes
  * @param memoryFree bytes still available after all incoming VMs; may be negative
  * @param vms its current and incoming VMs, except those that are leaving

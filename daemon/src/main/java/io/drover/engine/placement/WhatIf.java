@@ -2,11 +2,14 @@ package io.drover.engine.placement;
 
 import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -65,6 +68,43 @@ public final class WhatIf {
         return loss(hosts.stream().filter(host -> nodes.contains(host.id())).toList());
     }
 
+    /**
+     * Where a VM would go.
+     *
+     * @param isBound whether its possible owners or the rules leave it no host, whatever the hosts have
+     */
+    public record Fate(Choice choice, boolean isBound) {}
+
+    /** Returns where each VM of a node would go if it had to leave. */
+    public Map<VmId, Fate> fatesOn(NodeId node) {
+        Solution plan = plan(List.of(node));
+        Map<VmId, Fate> fates = new HashMap<>();
+        plan.placed()
+                .forEach(placed -> placed.demand()
+                        .party()
+                        .movers()
+                        .forEach(vm -> fates.put(vm.id(), new Fate(new Choice.Chosen(placed.target(), ""), false))));
+        for (Demand demand : plan.left()) {
+            Fit fit = new Fit(demand.party(), plan.hosts(), affinity, Set.of());
+            Choice nowhere = new Choice.Nowhere(plan.hosts().stream()
+                    .filter(demand::allows)
+                    .sorted(Comparator.comparing(Host::id))
+                    .flatMap(host -> fit.refusal(host).stream())
+                    .toList());
+            Fate fate = new Fate(nowhere, isBound(demand, plan.hosts()));
+            demand.party().movers().forEach(vm -> fates.put(vm.id(), fate));
+        }
+        return fates;
+    }
+
+    private boolean isBound(Demand demand, List<Host> rest) {
+        List<VmSpec> bare = demand.party().movers().stream()
+                .map(vm -> VmSpec.of(vm.id(), vm.memory()).withPossibleOwners(vm.possibleOwners()))
+                .toList();
+        Fit fit = new Fit(new Party(bare, Set.of()), rest, affinity, Set.of());
+        return rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host));
+    }
+
     private FailureImpact worst(int count) {
         int[] chosen = IntStream.range(0, count).toArray();
         FailureImpact worst = null;
@@ -97,11 +137,7 @@ public final class WhatIf {
 
     private FailureImpact loss(List<Host> lost) {
         List<NodeId> nodes = lost.stream().map(Host::id).sorted().toList();
-        List<Host> rest = new ArrayList<>(hosts);
-        rest.removeIf(host -> nodes.contains(host.id()));
-        List<VmSpec> vms = new ArrayList<>();
-        nodes.forEach(node -> vms.addAll(restarted.apply(node)));
-        Solution plan = new Planner(rest, affinity, node -> List.of(), EFFORT).plan(Demand.of(vms, rest, affinity));
+        Solution plan = plan(nodes);
         long free = 0;
         for (Host host : plan.hosts()) {
             free += host.closed().isEmpty() ? Math.max(0, host.memoryFree()) : 0;
@@ -112,6 +148,14 @@ public final class WhatIf {
                 .forEach(demand -> (isBarred(demand, plan.hosts()) ? barred : homeless)
                         .addAll(demand.party().movers()));
         return new FailureImpact(nodes, homeless, barred, free, true);
+    }
+
+    private Solution plan(List<NodeId> lost) {
+        List<Host> rest = new ArrayList<>(hosts);
+        rest.removeIf(host -> lost.contains(host.id()));
+        List<VmSpec> vms = new ArrayList<>();
+        lost.forEach(node -> vms.addAll(restarted.apply(node)));
+        return new Planner(rest, affinity, node -> List.of(), EFFORT).plan(Demand.of(vms, rest, affinity));
     }
 
     /** Returns whether more room on the remaining hosts would not help. */

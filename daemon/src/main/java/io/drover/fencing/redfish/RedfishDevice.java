@@ -9,7 +9,9 @@ import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
 import io.drover.fencing.Secret;
+import io.drover.model.HostFinding;
 import io.drover.model.PowerState;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,6 +31,7 @@ public final class RedfishDevice implements FencingDevice {
     private static final int SYSTEMS_MAX = 128;
 
     private static final int PAGES_MAX = 16;
+    private static final Duration WALK = Duration.ofMinutes(2);
 
     private final FencingConfig.Redfish config;
     private final PasswordFile password;
@@ -53,6 +56,15 @@ public final class RedfishDevice implements FencingDevice {
         } catch (FencingException e) {
             return new PowerReading(PowerState.UNKNOWN, String.valueOf(e.getMessage()));
         }
+    }
+
+    /**
+     * Returns the parts of the node that are not well. Blocks for up to two minutes.
+     *
+     * @throws FencingException if the service does not tell
+     */
+    public List<HostFinding> health() {
+        return inSession(FencingDeadline.after(WALK), session -> HealthWalk.of(session, enrolled(session)));
     }
 
     @Override

@@ -2,10 +2,12 @@ package io.drover.fencing.redfish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.Secret;
 import io.drover.fencing.redfish.ServiceConnection.Answer;
+import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.time.Duration;
@@ -96,7 +98,16 @@ final class Session implements AutoCloseable {
      * @throws FencingException if the service does not answer with one
      */
     JsonNode get(String path) {
+        return resource(path, connection.send("GET", path, token, null, deadline));
+    }
+
+    /** Like {@link #get}, but returns a missing node for a link that leads to nothing. */
+    JsonNode find(String path) {
         Answer answer = connection.send("GET", path, token, null, deadline);
+        return answer.status() == HttpURLConnection.HTTP_NOT_FOUND ? MissingNode.getInstance() : resource(path, answer);
+    }
+
+    private static JsonNode resource(String path, Answer answer) {
         if (!answer.isSuccess() || !answer.body().isObject()) {
             throw new FencingException("GET " + path + ": " + answer.words() + " (expected: a resource)");
         }

@@ -28,6 +28,9 @@ public record CimNamespace(String path) {
     /** The namespace of the guardians that hold the keys of virtual TPMs. */
     public static final CimNamespace GUARDIANS = new CimNamespace("root/Microsoft/Windows/Hgs");
 
+    /** The namespace of the host's own disks. */
+    public static final CimNamespace STORAGE = new CimNamespace("root/Microsoft/Windows/Storage");
+
     /** The namespace of a file server. */
     public static final CimNamespace SMB = new CimNamespace("root/Microsoft/Windows/SMB");
 

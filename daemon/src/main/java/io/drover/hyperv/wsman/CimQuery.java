@@ -1,5 +1,6 @@
 package io.drover.hyperv.wsman;
 
+import java.time.Instant;
 import java.util.stream.Collectors;
 
 /**
@@ -67,6 +68,11 @@ public record CimQuery(CimNamespace namespace, String wql, int rowsMax, int batc
 
     public CimQuery withBatch(int rows) {
         return new CimQuery(namespace, wql, rowsMax, rows);
+    }
+
+    /** Returns a time as a WQL literal. */
+    public static String quoted(Instant time) {
+        return quoted(CimTime.dmtf(time));
     }
 
     /** Returns a single-quoted WQL string literal, escaping quotes and backslashes. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,17 +62,31 @@ final class Bridges {
     }
 
     private static Map<String, Bridge> list() {
-        String said = HostProgram.run(
-                "list the bridges", "install iproute2", "ip", "-json", "-details", "link", "show", "type", "bridge");
         Map<String, Bridge> found = new TreeMap<>();
+        ask("-details", "link", "show", "type", "bridge")
+                .forEach((name, link) -> found.put(
+                        name,
+                        new Bridge(
+                                link.path("mtu").asInt(),
+                                link.at("/linkinfo/info_data/stp_state").asInt() != 0)));
+        return found;
+    }
+
+    /** Returns all of the host's interfaces by name, as {@code ip} describes them. */
+    static Map<String, JsonNode> links() {
+        return ask("link", "show");
+    }
+
+    private static Map<String, JsonNode> ask(String... question) {
+        String said = HostProgram.run(
+                "list the bridges",
+                "install iproute2",
+                Stream.concat(Stream.of("ip", "-json"), Stream.of(question)).toArray(String[]::new));
+        Map<String, JsonNode> found = new TreeMap<>();
         try {
             for (JsonNode link : Json.read(said.getBytes(StandardCharsets.UTF_8))) {
-                JsonNode data = link.path("linkinfo").path("info_data");
-                boolean isSlow = data.path("stp_state").asInt() != 0;
                 if (link.has("ifname")) {
-                    found.put(
-                            link.path("ifname").asText(),
-                            new Bridge(link.path("mtu").asInt(), isSlow));
+                    found.put(link.path("ifname").asText(), link);
                 }
             }
         } catch (IOException e) {

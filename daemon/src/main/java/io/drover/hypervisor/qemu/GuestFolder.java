@@ -47,6 +47,7 @@ import org.slf4j.LoggerFactory;
  * </pre>
  */
 final class GuestFolder {
+    private static final Pattern TAP = Pattern.compile("dr[0-9a-f]{11}-[0-9]");
     private static final Logger LOG = LoggerFactory.getLogger(GuestFolder.class);
 
     /** The number of serial logs kept per guest. */
@@ -159,6 +160,11 @@ final class GuestFolder {
         String digits = UUID.nameUUIDFromBytes(path.toString().getBytes(StandardCharsets.UTF_8))
                 .toString();
         return "dr" + digits.replace("-", "").substring(0, 11) + "-" + card;
+    }
+
+    /** Returns whether an interface has a name that {@link #tap} gives. */
+    static boolean isTap(String name) {
+        return TAP.matcher(name).matches();
     }
 
     Path pidFile() {

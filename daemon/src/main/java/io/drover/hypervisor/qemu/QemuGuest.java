@@ -9,6 +9,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.GuestHardware;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
@@ -24,6 +25,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -40,8 +43,12 @@ final class QemuGuest {
     private static final String BLOCK_NODES = "query-named-block-nodes";
     private static final Duration QUIT_DEADLINE = Duration.ofSeconds(2);
 
+    /** A QEMU that has not answered for this long holds its guest still as well. */
+    private static final Duration FROZEN_AFTER = Duration.ofSeconds(15);
+
     private final VmId vm;
     private final GuestFolder folder;
+    private final Heartbeat heartbeat;
 
     private @Nullable QmpConnection connection;
     /** The sizes of the disks by path, asked once for each connection. */
@@ -55,9 +62,16 @@ final class QemuGuest {
     /** The last reported state, used only to report on an unresponsive QEMU. */
     private volatile GuestState lastKnown = GuestState.PAUSED;
 
+    private volatile long answeredAt = System.nanoTime();
+    private volatile boolean hasPanicked;
+
+    /** The bridge of each network card, while it has a QEMU. */
+    private volatile List<String> networks = List.of();
+
     QemuGuest(VmId vm, GuestFolder folder) {
         this.vm = vm;
         this.folder = folder;
+        this.heartbeat = new Heartbeat(folder.guestAgent());
     }
 
     VmId vm() {
@@ -66,6 +80,20 @@ final class QemuGuest {
 
     GuestFolder folder() {
         return folder;
+    }
+
+    /** Forgets what its earlier QEMU did. */
+    void launches() {
+        held = false;
+        hasPanicked = false;
+        answeredAt = System.nanoTime();
+        heartbeat.forget();
+    }
+
+    /** Returns the bridge of each tap, as of the last poll. */
+    Map<String, String> taps() {
+        List<String> bridges = networks;
+        return IntStream.range(0, bridges.size()).boxed().collect(Collectors.toMap(folder::tap, bridges::get));
     }
 
     boolean isHeld() {
@@ -93,6 +121,7 @@ final class QemuGuest {
                     folder.noteShutdown(true);
                 } else if (event.name().equals("GUEST_PANICKED")) {
                     LOG.warn("vm {}: its system has crashed; see its serial log", vm);
+                    hasPanicked = true;
                 }
             });
         }
@@ -216,6 +245,16 @@ final class QemuGuest {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             GuestStatus status = answer.join().toStatus(spec);
             lastKnown = status.state();
+            answeredAt = System.nanoTime();
+            networks = spec.machine().isPresent() ? spec.networks() : List.of();
+            if (status.state() == GuestState.RUNNING && !status.isSending()) {
+                status = status.withVitals(heartbeat.poll(asked));
+            } else {
+                heartbeat.rest();
+            }
+            if (status.vitals() == Vitals.SILENT) {
+                status = status.withMessage("its guest agent has stopped answering");
+            }
             boolean areKnown = sizes.isDone() && !sizes.isCompletedExceptionally();
             List<DiskSpec> disks =
                     withSizes(spec, areKnown ? sizes.join() : Map.of()).disks();
@@ -224,9 +263,14 @@ final class QemuGuest {
         }
         if (hasNoProcess(asked)) {
             GuestState state = folder.isSaved() ? GuestState.SAVED : GuestState.OFF;
-            return new GuestStatus(vm, state, 0, false, "", "", "", folder.isShutDown());
+            heartbeat.rest();
+            networks = List.of();
+            String message = hasPanicked ? "its system has crashed" : "";
+            return new GuestStatus(vm, state, 0, false, message, "", "", folder.isShutDown());
         }
-        return new GuestStatus(vm, lastKnown, spec.memory(), false, "its QEMU does not answer");
+        boolean isFrozen = lastKnown == GuestState.RUNNING && System.nanoTime() - answeredAt > FROZEN_AFTER.toNanos();
+        return new GuestStatus(vm, lastKnown, spec.memory(), false, "its QEMU does not answer")
+                .withVitals(isFrozen ? Vitals.SILENT : Vitals.UNKNOWN);
     }
 
     private boolean hasNoProcess(QmpConnection asked) {
@@ -264,6 +308,7 @@ final class QemuGuest {
     /** Disconnects permanently. QEMU serves one agent at a time, and the next may already be waiting. */
     synchronized void close() {
         closed = true;
+        heartbeat.rest();
         disconnect();
     }
 

@@ -99,7 +99,7 @@ final class QemuHost {
         VmSpec spec = DiskCopies.withCurrentDisks(recorded);
         GuestFolder folder = guest.folder();
         boolean isNew = folder.spec().isEmpty();
-        guest.setHeld(false);
+        guest.launches();
         folder.keep(spec, clock.instant());
         folder.noteShutdown(false);
         folder.noteMovedDisks(recorded, spec);

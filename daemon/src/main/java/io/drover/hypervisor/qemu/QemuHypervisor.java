@@ -1,5 +1,6 @@
 package io.drover.hypervisor.qemu;
 
+import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
@@ -11,19 +12,26 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
+import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.platform.files.LogFile;
 import io.drover.tls.NodeTls;
-import java.nio.file.Files;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -44,6 +52,7 @@ import org.slf4j.LoggerFactory;
 public final class QemuHypervisor implements Hypervisor {
     private static final Logger LOG = LoggerFactory.getLogger(QemuHypervisor.class);
     private static final long UNKNOWN_MEMORY = 1L << 20;
+    private static final int BLOCK = 4096;
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
 
     private final NodeId node;
@@ -52,6 +61,8 @@ public final class QemuHypervisor implements Hypervisor {
     private final QemuHost host;
     private final QemuStorage storage;
     private final QemuMigration migration;
+    private final GuestLoads loads = new GuestLoads();
+    private final BridgeHealth bridgeHealth = new BridgeHealth();
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
 
     /**
@@ -93,18 +104,41 @@ public final class QemuHypervisor implements Hypervisor {
 
     @Override
     public HostLoad load() {
-        return new HostLoad(memoryFree(), host.cpuLoad(), Optional.of(host.bridges()));
+        Map<VmId, ProcessHandle> running = running();
+        return new HostLoad(
+                memoryFree(running.keySet()), host.cpuLoad(), Optional.of(host.bridges()), loads.of(running));
     }
 
-    private long memoryFree() {
-        long used = 0;
-        for (VmId vm : GuestFolder.guests(root)) {
-            QemuGuest guest = guest(vm);
-            if (guest.process().isPresent()) {
-                used += guest.folder().spec().map(VmSpec::memory).orElse(0L);
-            }
-        }
+    private Map<VmId, ProcessHandle> running() {
+        Map<VmId, ProcessHandle> running = new HashMap<>();
+        GuestFolder.guests(root).forEach(vm -> guest(vm).process().ifPresent(process -> running.put(vm, process)));
+        return running;
+    }
+
+    private long memoryFree(Set<VmId> running) {
+        long used = running.stream()
+                .flatMap(vm -> specification(vm).stream())
+                .mapToLong(VmSpec::memory)
+                .sum();
         return Math.max(0, host.memory() - used);
+    }
+
+    @Override
+    public List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
+        return switch (aspect) {
+            case SWITCHES -> bridgeHealth.look(taps(clustered));
+            case HARDWARE -> KernelRecords.ofThisHost().hardware();
+            case DISKS -> KernelRecords.ofThisHost().disks();
+            case PRESSURE -> KernelRecords.ofThisHost().pressure();
+            case SETTINGS, GUESTS, REDFISH -> List.of();
+        };
+    }
+
+    /** Returns the bridge of each tap that these guests had at the last poll. */
+    private Map<String, String> taps(Set<VmId> vms) {
+        Map<String, String> taps = new HashMap<>();
+        vms.stream().map(guests::get).filter(Objects::nonNull).forEach(guest -> taps.putAll(guest.taps()));
+        return taps;
     }
 
     @Override
@@ -175,7 +209,7 @@ public final class QemuHypervisor implements Hypervisor {
     }
 
     private void checkMemory(VmSpec vm) {
-        long free = memoryFree();
+        long free = memoryFree(running().keySet());
         if (guest(vm.id()).process().isEmpty() && vm.memory() > free) {
             throw new HypervisorException(
                     Kind.OUT_OF_MEMORY,
@@ -214,9 +248,21 @@ public final class QemuHypervisor implements Hypervisor {
     @Override
     public boolean reaches(DiskSpec disk) {
         try {
-            return Files.isReadable(Path.of(DiskCopies.current(disk).path()));
-        } catch (HypervisorException e) {
+            read(Path.of(DiskCopies.current(disk).path()));
+            return true;
+        } catch (HypervisorException | IOException e) {
             return false;
+        }
+    }
+
+    /** Reads a file's first block past the cache, which would hide dead storage. Some file systems cannot do that. */
+    private static void read(Path file) throws IOException {
+        try (FileChannel direct = FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+            direct.read(ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK).limit(BLOCK));
+        } catch (IOException | UnsupportedOperationException e) {
+            try (FileChannel cached = FileChannel.open(file)) {
+                cached.read(ByteBuffer.allocate(1));
+            }
         }
     }
 

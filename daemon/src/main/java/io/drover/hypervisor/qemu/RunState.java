@@ -3,6 +3,7 @@ package io.drover.hypervisor.qemu;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.Vitals;
 import io.drover.model.VmSpec;
 import java.util.Map;
 import java.util.Set;
@@ -40,16 +41,22 @@ record RunState(String runState, String migration, boolean lateActivation, boole
     static final String BEFORE_SWITCH_OVER = "pre-switchover";
 
     private static final String PAUSED = "paused";
+    private static final String DISK_ERROR = "io-error";
     private static final String LAST_PART = "finish-migrate";
     private static final String AFTER_MIGRATION = "postmigrate";
     private static final Set<String> ACTIVE =
             Set.of("setup", "active", "cancelling", BEFORE_SWITCH_OVER, "device", "wait-unplug", "postcopy-active");
     private static final Map<String, String> MESSAGES = Map.of(
-            "io-error", "held because its disk failed",
-            "internal-error", "held because QEMU cannot go on",
-            "guest-panicked", "held because its system has crashed",
-            "shutdown", "its system has shut down",
-            "suspended", "its system sleeps");
+            DISK_ERROR,
+            "held because its disk failed",
+            "internal-error",
+            "held because QEMU cannot go on",
+            "guest-panicked",
+            "held because its system has crashed",
+            "shutdown",
+            "its system has shut down",
+            "suspended",
+            "its system sleeps");
 
     /** Builds the state from QEMU's responses. */
     static RunState of(JsonNode status, JsonNode migration, JsonNode capabilities, boolean saving) {
@@ -94,6 +101,7 @@ record RunState(String runState, String migration, boolean lateActivation, boole
         } else if (runState.equals(INCOMING) && !lateActivation) {
             message = "its saved memory is being restored";
         }
-        return new GuestStatus(vm.id(), state(), vm.memory(), underWay && !saving, message);
+        return new GuestStatus(vm.id(), state(), vm.memory(), underWay && !saving, message)
+                .withVitals(runState.equals(DISK_ERROR) ? Vitals.STALLED : Vitals.UNKNOWN);
     }
 }

@@ -21,6 +21,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.Care;
 import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
+import io.drover.model.ReadySign;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
@@ -61,6 +62,8 @@ final class SharedFolder {
                     .addDeserializer(Optional.class, new Always<>(Optional.empty()))
                     .addSerializer(Care.class, NullSerializer.instance)
                     .addDeserializer(Care.class, new Always<>(Care.PROTECTED))
+                    .addSerializer(ReadySign.class, NullSerializer.instance)
+                    .addDeserializer(ReadySign.class, new Always<>(ReadySign.NONE))
                     .addSerializer(VmTraits.class, NullSerializer.instance)
                     .addDeserializer(VmTraits.class, new Always<>(VmTraits.UNKNOWN))
                     .addSerializer(Duration.class, ToStringSerializer.instance)
@@ -240,7 +243,7 @@ final class SharedFolder {
         }
     }
 
-    /** Reads a part of a VM's record that a simulated host does not keep: its machine, its care or its traits. */
+    /** Reads a part of a VM's record that a simulated host does not keep, such as its machine or its care. */
     private static final class Always<T> extends JsonDeserializer<T> {
         private final T value;
 

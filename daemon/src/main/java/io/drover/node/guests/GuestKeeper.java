@@ -17,6 +17,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.port.Alarm;
+import io.drover.node.port.Guests;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Permit;
@@ -42,6 +43,7 @@ public final class GuestKeeper {
 
     private final Loop loop;
     private final RecordStore store;
+    private final Guests guests;
     private final Log log;
     private final NodeLease lease;
     private final Neighbourhood others;
@@ -92,6 +94,7 @@ public final class GuestKeeper {
         this.loop = ports.loop();
         this.store = ports.store();
         this.log = ports.log();
+        this.guests = ports.guests();
         this.lease = lease;
         this.others = others;
         this.core = new NodeCore(
@@ -286,6 +289,16 @@ public final class GuestKeeper {
     /** See {@link NodeCore#isWarmingUp}. */
     public boolean isWarmingUp(VmId vm) {
         return core.isWarmingUp(vm);
+    }
+
+    /** Tries the ports that guests which have just started are expected to open. */
+    public void askAwaitedPorts() {
+        core.awaitedPorts()
+                .forEach((vm, sign) -> loop.when(guests.accepts(sign.host(), sign.port()), (isOpen, failure) -> {
+                    if (failure == null && isOpen) {
+                        feed(new NodeEvent.Ready(vm));
+                    }
+                }));
     }
 
     /** See {@link NodeCore#awaiting}. */

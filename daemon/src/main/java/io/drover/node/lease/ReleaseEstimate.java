@@ -25,6 +25,9 @@ public final class ReleaseEstimate {
     /** For how long the agent has stood still since the last poll ended. */
     private Duration stall = Duration.ZERO;
 
+    /** When the agent's last stall ended. */
+    private Optional<Long> stalledUntil = Optional.empty();
+
     /** The latest measurements, including the guard's, and when they were first seen here. */
     private List<GuardPage.Taken> known = List.of();
 
@@ -57,18 +60,32 @@ public final class ReleaseEstimate {
     void agentRuns(long nowNanos, Duration usual) {
         lastTurn.map(last -> Duration.ofNanos(nowNanos - last))
                 .filter(gap -> gap.compareTo(usual) > 0)
-                .ifPresent(gap -> stall = gap);
+                .ifPresent(gap -> {
+                    stall = gap;
+                    stalledUntil = Optional.of(nowNanos);
+                });
         lastTurn = Optional.of(nowNanos);
     }
 
     /** Records the time taken to pause a batch of guests. */
     void pausingTook(GuardPage.Taken taken) {
-        page.setHolding(taken);
+        if (!spansStall(taken)) {
+            page.setHolding(taken);
+        }
     }
 
     /** Records the time taken to turn off a batch of guests. */
     void turningOffTook(GuardPage.Taken taken) {
-        page.setKilling(taken);
+        if (!spansStall(taken)) {
+            page.setKilling(taken);
+        }
+    }
+
+    /** Such a time is not the hypervisor's, and would have all guests paused early. */
+    private boolean spansStall(GuardPage.Taken taken) {
+        return stalledUntil
+                .filter(until -> lastTurn.orElseThrow() - until < taken.time().toNanos())
+                .isPresent();
     }
 
     /** Returns the current estimate. */

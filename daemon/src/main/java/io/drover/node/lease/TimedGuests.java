@@ -91,6 +91,11 @@ public final class TimedGuests implements Guests {
     }
 
     @Override
+    public CompletionStage<Boolean> accepts(String host, int port) {
+        return guests.accepts(host, port);
+    }
+
+    @Override
     public CompletionStage<Long> freeSpace(String folder) {
         return guests.freeSpace(folder);
     }

@@ -29,6 +29,9 @@ public interface Guests {
     /** Returns the disks whose files this host cannot reach. */
     CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks);
 
+    /** Returns whether something accepts connections at an address. Answers within a second or two. */
+    CompletionStage<Boolean> accepts(String host, int port);
+
     /** Returns the bytes that are free in a folder of the host, which need not exist yet. */
     CompletionStage<Long> freeSpace(String folder);
 

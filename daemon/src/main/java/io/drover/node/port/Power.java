@@ -13,6 +13,11 @@ public interface Power {
     /** Reads a node's power state from its device. */
     CompletionStage<Reading> read(NodeId node);
 
+    /** Like {@link #read}, but the answer is {@code ON} only if every device of the node says so. */
+    default CompletionStage<Reading> test(NodeId node) {
+        return read(node);
+    }
+
     /** Powers a node off and reads the state back, because an accepted command proves nothing. */
     CompletionStage<Reading> switchOff(NodeId node);
 

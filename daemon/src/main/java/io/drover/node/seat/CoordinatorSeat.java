@@ -8,6 +8,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.engine.coordinator.StorageOrders;
+import io.drover.engine.coordinator.health.GuestResets;
 import io.drover.engine.coordinator.requests.AwaitedReports;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
@@ -16,6 +17,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.ProblemException;
 import io.drover.model.Reason;
@@ -262,10 +264,19 @@ public final class CoordinatorSeat implements Election.Listener {
         return new NodeOrders(
                 mirror.records().cancellations(node),
                 waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view.get(), waiting, node),
-                report.hasRegistrations() ? samples.at(instant(), view) : List.of(),
+                isWitness(node)
+                        ? Map.of()
+                        : samples.at(instant(), mirror.records().vms()),
                 StorageOrders.orphans(view, report),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
-                StartOrder.cleared(view, report));
+                StartOrder.cleared(view, report),
+                GuestResets.due(view, report));
+    }
+
+    private boolean isWitness(NodeId node) {
+        return Optional.ofNullable(mirror.records().nodes().get(node))
+                .filter(NodeRecord::witness)
+                .isPresent();
     }
 
     /** Re-evaluates everything, starting with deferred requests. */

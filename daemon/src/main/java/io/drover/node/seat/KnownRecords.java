@@ -133,6 +133,10 @@ final class KnownRecords {
     }
 
     /** Returns a live map of the nodes by name. */
+    VmIndex vms() {
+        return vms;
+    }
+
     SortedMap<NodeId, NodeRecord> nodes() {
         return nodes;
     }

@@ -1,24 +1,28 @@
 package io.drover.node.seat;
 
 import io.drover.engine.coordinator.StorageOrders;
-import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.VmIndex;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.Supplier;
+import java.util.Map;
 
-/** Keeps {@link StorageOrders#sampleDisks} for a while, because choosing them goes through all VMs. */
+/** Keeps {@link StorageOrders#samples} for a while, because choosing them goes through all VMs. */
 final class SampleDisks {
-    private static final Duration KEPT = Duration.ofSeconds(10);
+    /** Shorter than a host takes to give up on a share, so that a disk that has moved does not count as lost. */
+    private static final Duration KEPT = Duration.ofSeconds(2);
 
-    private List<String> disks = List.of();
+    private Map<String, List<String>> samples = Map.of();
+    private VmIndex chosenFrom = VmIndex.EMPTY;
     private Instant until = Instant.MIN;
 
-    List<String> at(Instant now, Supplier<ClusterView> view) {
-        if (!now.isBefore(until)) {
-            disks = StorageOrders.sampleDisks(view.get().vms());
+    @SuppressWarnings("ReferenceEquality") // comparing two indexes would go through all VMs too
+    Map<String, List<String>> at(Instant now, VmIndex vms) {
+        if (vms != chosenFrom && !now.isBefore(until)) {
+            samples = StorageOrders.samples(vms);
+            chosenFrom = vms;
             until = now.plus(KEPT);
         }
-        return disks;
+        return samples;
     }
 }

@@ -5,6 +5,7 @@ import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.model.NodeId;
+import io.drover.model.ReadySign;
 import io.drover.model.SettingDefinition;
 import io.drover.model.SettingTable;
 import io.drover.model.VmId;
@@ -35,10 +36,10 @@ public final class SettingFields {
     public <B extends Message.Builder> B write(Map<String, Object> values, B message) {
         fields.forEach((setting, field) -> {
             Object value = values.get(setting.name());
-            // Older agents refuse a request with a field that they do not know, and "no time" needs none.
-            boolean isNoTime =
-                    Duration.ZERO.equals(value) && setting.byDefault().equals(Optional.of(Duration.ZERO));
-            if (value != null && !isNoTime) {
+            // Older agents refuse a request with a field that they do not know, and "nothing" needs none.
+            boolean isNothing = ReadySign.NONE.equals(value)
+                    || (Duration.ZERO.equals(value) && setting.byDefault().equals(Optional.of(Duration.ZERO)));
+            if (value != null && !isNothing) {
                 message.setField(field, toField(value, field));
             }
         });
@@ -68,6 +69,8 @@ public final class SettingFields {
         } else if (value instanceof Enum<?> constant) {
             return field.getEnumType()
                     .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
+        } else if (value instanceof ReadySign sign) {
+            return sign.text();
         }
         return value instanceof List<?> names
                 ? names.stream().map(Object::toString).toList()
@@ -90,7 +93,7 @@ public final class SettingFields {
                             setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
                     .toList();
         }
-        return value;
+        return setting.type() == ReadySign.class ? new ReadySign((String) value) : value;
     }
 
     /** The first word of each enum is its prefix, followed by UNSPECIFIED. */

@@ -24,6 +24,9 @@ import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import io.drover.runtime.process.Workers;
 import io.drover.transport.TargetInquiries;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -32,22 +35,27 @@ import java.util.concurrent.CompletionStage;
 
 /** Runs a hypervisor's blocking calls on workers. */
 public final class HostGuests implements Guests, GuestMoves {
+    private static final int CONNECT_MILLIS = 1000;
+
     private final Hypervisor hypervisor;
     private final TargetInquiries targets;
     private final Workers workers;
     private final Workers urgent;
+    private final Workers checks;
 
     /**
      * Wraps this host's hypervisor.
      *
      * @param targets asks other hosts what a move needs there
      * @param urgent runs the calls that must not queue behind others: pause and turn off
+     * @param checks runs the calls that hang with a share or a guest, and must not hold up others
      */
-    public HostGuests(Hypervisor hypervisor, TargetInquiries targets, Workers workers, Workers urgent) {
+    public HostGuests(Hypervisor hypervisor, TargetInquiries targets, Workers workers, Workers urgent, Workers checks) {
         this.hypervisor = hypervisor;
         this.targets = targets;
         this.workers = workers;
         this.urgent = urgent;
+        this.checks = checks;
     }
 
     private interface Call {
@@ -83,8 +91,20 @@ public final class HostGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks) {
-        return workers.call(
+        return checks.call(
                 () -> disks.stream().filter(disk -> !hypervisor.reaches(disk)).toList());
+    }
+
+    @Override
+    public CompletionStage<Boolean> accepts(String host, int port) {
+        return checks.call(() -> {
+            try (Socket socket = new Socket()) {
+                socket.connect(new InetSocketAddress(host, port), CONNECT_MILLIS);
+                return true;
+            } catch (IOException e) {
+                return false;
+            }
+        });
     }
 
     @Override

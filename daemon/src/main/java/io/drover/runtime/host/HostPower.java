@@ -29,6 +29,11 @@ public record HostPower(FencingDevices fencing, Workers workers) implements Powe
     }
 
     @Override
+    public CompletionStage<Reading> test(NodeId node) {
+        return ask(() -> fencing.test(node));
+    }
+
+    @Override
     public CompletionStage<Reading> switchOff(NodeId node) {
         return ask(() -> fencing.powerOff(node));
     }
@@ -38,7 +43,6 @@ public record HostPower(FencingDevices fencing, Workers workers) implements Powe
     }
 
     private static Reading reading(PowerReading found) {
-
         return new Reading(found.power(), found.words());
     }
 

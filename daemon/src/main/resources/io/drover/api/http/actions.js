@@ -31,6 +31,8 @@ export const balance = () => operate("Balance", "the hosts", "Balance", () => ({
 
 export const clearQuarantine = (node) => operate("Release", node + " from quarantine", "ClearQuarantine", () => ({ node }));
 
+export const clearFaults = (node) => operate("Clear", "the faults of " + node, "ClearFaults", () => ({ node }));
+
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
 
 export const migrate = (vm, targets) =>

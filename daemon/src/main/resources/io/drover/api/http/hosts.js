@@ -64,6 +64,7 @@ function card(snapshot, node) {
         <h3>${node.name}</h3> <span class="muted">${roles.filter(Boolean).join(", ")}</span> ${badge(node.state)}
       </div>
       ${node.message ? html`<p>${node.message.startsWith("is ") ? `It ${node.message}` : sentence(node.message)}</p>` : nothing}
+      ${isReporting && node.drain?.possible === false ? html`<p class="muted">It could not be drained: ${node.drain.why}</p>` : nothing}
       ${node.state === "Paused" && node.actor ? html`<p class="muted">Paused by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
       ${
         isReporting

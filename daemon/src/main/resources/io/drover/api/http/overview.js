@@ -11,9 +11,11 @@ const ADVICE = [
     (node) => html`Check its network and its agent. If you know that it is off: <code>drover node confirm-dead ${node}</code>`,
   ],
   [/^node (\S+) is quarantined/, (node) => html`Find out why it was lost so often, then ${actions.clearQuarantine(node)}`],
+  [/^node (\S+) is .*clear-faults/, (node) => html`When it is repaired: ${actions.clearFaults(node)}`],
   [/^node (\S+) is .*drain failed/, () => html`See <a href="#operations">what could not move</a>, then drain it again.`],
   [/^node (\S+) /, (node) => html`See <a href=${address({ view: "timeline", node })}>what happened on ${node}</a>.`],
   [/^VM (.+?) is \w+: /, (name) => html`See <a href=${address({ view: "vm", name })}>what it waits for</a>.`],
+  [/^VM (.+?) could not fail over/, () => html`See <a href="#vms">where each VM would go</a>.`],
   [/^the cluster is disarmed/, () => html`When the work is done: ${actions.arm()}`],
   [/^rule /, () => html`Make room, or change <a href="#settings">the rule</a>.`],
   [

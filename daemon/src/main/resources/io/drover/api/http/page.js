@@ -9,10 +9,19 @@ import { vm, vms } from "./vms.js";
 import { discover } from "./discover.js";
 import { operations } from "./operations.js";
 import { timeline } from "./timeline.js";
+import { incident } from "./incident.js";
 import { settings } from "./settings.js";
 
-const VIEWS = { hosts, vms, vm, discover, operations, timeline, settings };
-const TABS = { hosts: "Hosts", vms: "VMs", discover: "Discover", operations: "Operations", timeline: "Timeline", settings: "Settings" };
+const VIEWS = { hosts, vms, vm, discover, operations, timeline, incident, settings };
+const TABS = {
+  hosts: "Hosts",
+  vms: "VMs",
+  discover: "Discover",
+  operations: "Operations",
+  timeline: "Timeline",
+  incident: "Incident",
+  settings: "Settings",
+};
 
 function place() {
   const [name, query] = location.hash.slice(1).split("?");

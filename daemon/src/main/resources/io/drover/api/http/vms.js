@@ -15,15 +15,26 @@ function head(column, place) {
   };
 }
 
-const note = (vm) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : vm.message);
+const note = (vm) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : vm.message || vm.failover?.why);
+
+const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : badge("no", "warn"));
 
 export const vms = (snapshot, place) => html`
   <div class="title"><h2>${counted(snapshot.matching, "VM")}</h2> ${filter("Filter VMs", place)}</div>
   <div class="card">
     ${table(
       "VMs",
-      [...Object.keys(COLUMNS).map((column) => head(column, place)), "Note"],
-      snapshot.status.vms.map((vm) => [vmLink(vm.name), badge(vm.state), vm.node, size(vm.memory), vm.cpus, words(vm.priority), note(vm)]),
+      [...Object.keys(COLUMNS).map((column) => head(column, place)), "Fails over", "Note"],
+      snapshot.status.vms.map((vm) => [
+        vmLink(vm.name),
+        badge(vm.state),
+        vm.node,
+        size(vm.memory),
+        vm.cpus,
+        words(vm.priority),
+        failover(vm),
+        note(vm),
+      ]),
     )}
   </div>
   ${pager(snapshot, place)}`;

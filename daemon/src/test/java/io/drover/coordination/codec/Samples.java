@@ -14,6 +14,9 @@ import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
+import io.drover.model.HealthLevel;
+import io.drover.model.HealthPolicy;
+import io.drover.model.HostFault;
 import io.drover.model.Immovable;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
@@ -36,9 +39,11 @@ import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
+import io.drover.model.ProbeStatus;
 import io.drover.model.Purpose;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
+import io.drover.model.ReadySign;
 import io.drover.model.RuleScope;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.StepState;
@@ -102,6 +107,8 @@ final class Samples {
                 true,
                 List.of(new VmId("db1")),
                 Duration.ofSeconds(30),
+                new ReadySign("db1:1433"),
+                Duration.ofMinutes(2),
                 Optional.of(MachineSpec.of(
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
                 Care.MOVED,
@@ -186,7 +193,8 @@ final class Samples {
                 true,
                 3,
                 Optional.of(OPERATION),
-                true);
+                true,
+                List.of(new HostFault(new ProbeStatus("hardware", HealthLevel.CRITICAL, "DIMM 2", AT, true), true)));
     }
 
     static LiveNode live() {
@@ -199,6 +207,8 @@ final class Samples {
 
     static ClusterSettings settings() {
         return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
+                .health(new HealthPolicy(
+                        3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1)))
                 .migrationsPerNode(3)
                 .migrationsPerCluster(9)
                 .attemptsPerStep(4)

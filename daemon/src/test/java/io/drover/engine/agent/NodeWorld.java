@@ -13,6 +13,7 @@ import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -57,6 +58,7 @@ class NodeWorld {
     /** Virtual machines that are not the cluster's, and bear the names of such. */
     final List<GuestStatus> namesakes = new ArrayList<>();
 
+    Vitals vitals = Vitals.UNKNOWN;
     final Set<VmId> locked = new HashSet<>();
     /** Guests whose memory is being sent. */
     final Set<VmId> sending = new HashSet<>();

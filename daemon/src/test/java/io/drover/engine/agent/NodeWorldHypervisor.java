@@ -4,6 +4,7 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,17 +22,18 @@ final class NodeWorldHypervisor {
         List<GuestStatus> seen = new ArrayList<>();
         seen.addAll(world.namesakes);
         world.guests.forEach((vm, state) -> seen.add(new GuestStatus(
-                vm,
-                state,
-                1,
-                world.sending.contains(vm),
-                "",
-                Optional.ofNullable(world.store.get(vm))
-                        .map(found -> found.record().spec().hypervisorId())
-                        .filter(id -> !id.isEmpty())
-                        .orElse(world.hypervisorId),
-                world.definition,
-                false)));
+                        vm,
+                        state,
+                        1,
+                        world.sending.contains(vm),
+                        "",
+                        Optional.ofNullable(world.store.get(vm))
+                                .map(found -> found.record().spec().hypervisorId())
+                                .filter(id -> !id.isEmpty())
+                                .orElse(world.hypervisorId),
+                        world.definition,
+                        false)
+                .withVitals(state.isInMemory() ? world.vitals : Vitals.UNKNOWN)));
         return new NodeEvent.Looked(look.id(), seen);
     }
 

@@ -32,7 +32,9 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -49,6 +51,7 @@ public final class ClusterModel {
     public static final Instant START = Instant.parse("2030-01-01T00:00:00Z");
 
     final TreeMap<NodeId, FakeHost> hosts = new TreeMap<>();
+    final Map<VmId, Double> loads = new HashMap<>();
     final Records records = new Records();
     final List<Reason> told = new ArrayList<>();
     private final List<VmId> copiesTurnedOff = new ArrayList<>();
@@ -116,6 +119,12 @@ public final class ClusterModel {
                                 .assignedTo(host.id())
                                 .claimedBy(host.id(), host.incarnation()));
         shell.hear(host);
+        return this;
+    }
+
+    /** The processors that a guest keeps busy, wherever it runs. */
+    public ClusterModel load(String vm, double processors) {
+        loads.put(new VmId(vm), processors);
         return this;
     }
 

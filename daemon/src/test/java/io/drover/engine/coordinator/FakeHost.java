@@ -10,6 +10,8 @@ import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
+import io.drover.model.ShareReach;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VoterPath;
 import io.drover.model.WindowsMembership;
@@ -36,6 +38,8 @@ public final class FakeHost {
     private final Map<VmId, String> complaints = new TreeMap<>();
     private List<String> networks = List.of("lan");
     private List<ProbeStatus> probes = List.of();
+    private final Map<VmId, Vitals> vitals = new HashMap<>();
+    private Map<NodeId, String> deviceFaults = Map.of();
     private List<String> closedFor = List.of();
     private boolean inContact = true;
     private long highestEpoch;
@@ -203,6 +207,24 @@ public final class FakeHost {
         return this;
     }
 
+    public FakeHost probes(ProbeStatus... found) {
+        probes = List.of(found);
+        return this;
+    }
+
+    public FakeHost vitals(String vm, Vitals found) {
+        vitals.put(new VmId(vm), found);
+        return this;
+    }
+
+    public FakeHost reaches(String share, ShareReach reach) {
+        return offers(abilities.withShares(Map.of(share, reach)));
+    }
+
+    public void findsDeviceOf(String node, String fault) {
+        deviceFaults = Map.of(new NodeId(node), fault);
+    }
+
     public Optional<GuestState> guest(String vm) {
         return Optional.ofNullable(guests.get(new VmId(vm)));
     }
@@ -321,6 +343,8 @@ public final class FakeHost {
     }
 
     public NodeReport report() {
+        Map<VmId, Double> running = new TreeMap<>(cluster.loads);
+        running.keySet().removeIf(vm -> !isExecuting(vm));
         List<GuestReport> said = guests.entrySet().stream()
                 .map(guest -> new GuestReport(
                         guest.getKey(),
@@ -331,7 +355,10 @@ public final class FakeHost {
                         !unlisted.contains(guest.getKey()),
                         !unlisted.contains(guest.getKey()),
                         "",
-                        false))
+                        false,
+                        isExecuting(guest.getKey())
+                                ? vitals.getOrDefault(guest.getKey(), Vitals.UNKNOWN)
+                                : Vitals.UNKNOWN))
                 .toList();
         return new NodeReport(
                 id,
@@ -368,7 +395,9 @@ public final class FakeHost {
                 abilities,
                 new TreeMap<>(),
                 windows,
-                0);
+                0,
+                running,
+                deviceFaults);
     }
 
     /** Runs the agent for one round. */

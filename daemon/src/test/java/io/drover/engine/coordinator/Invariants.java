@@ -2,12 +2,12 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.fail;
 
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Affinity;
 import io.drover.model.AffinityRule;
 import io.drover.model.FencingState;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -220,7 +220,7 @@ final class Invariants {
         if (record.mode() != NodeMode.ACTIVE) {
             fail("a paused node receives " + vm + ": " + record);
         }
-        if (cluster.view().nodes().get(receiver).health().compareTo(HealthLevel.CRITICAL) >= 0) {
+        if (HostHealth.isCritical(cluster.view().nodes().get(receiver), cluster.view())) {
             fail("an unhealthy node receives " + vm);
         }
         if (!vm.spec().mayRunOn(receiver)) {

@@ -8,6 +8,7 @@ import io.drover.model.GuestState;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
 import java.util.List;
@@ -35,8 +36,8 @@ class StorageOrdersTest {
     }
 
     private List<VmId> orphans() {
-        GuestReport waiting =
-                new GuestReport(DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files", false);
+        GuestReport waiting = new GuestReport(
+                DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files", false, Vitals.UNKNOWN);
         NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report())
                 .guests(List.of(waiting))
                 .build();

@@ -41,6 +41,10 @@ final class FakeRedfish implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
 
     final Map<String, Computer> systems = new ConcurrentHashMap<>();
+
+    /** Resources by path, which are served as they are. */
+    final Map<String, ObjectNode> resources = new ConcurrentHashMap<>();
+
     final Set<String> sessions = ConcurrentHashMap.newKeySet();
 
     /** All requests so far, as method and path. */
@@ -215,6 +219,9 @@ final class FakeRedfish implements AutoCloseable {
         }
         if (method.equals("DELETE") && path.startsWith(SESSIONS + "/")) {
             return sessions.remove(path.substring(SESSIONS.length() + 1)) ? Reply.of(204, null) : notFound(path);
+        }
+        if (resources.containsKey(path)) {
+            return Reply.of(200, resources.get(path));
         }
         if (path.equals(SYSTEMS)) {
             return Reply.of(200, collection(exchange.getRequestURI().getQuery()));

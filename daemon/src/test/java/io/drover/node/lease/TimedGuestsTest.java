@@ -72,6 +72,17 @@ class TimedGuestsTest {
                 page.read().orElseThrow().killAt() - page.read().orElseThrow().holdAt());
     }
 
+    @Test
+    void aCallDuringWhichTheAgentStoodStillIsNoMeasurement() {
+        runs(2);
+        CompletableFuture<Void> call = pause(ONE);
+        loop.suspend(Duration.ofSeconds(1));
+        call.complete(null);
+        loop.pass(Duration.ofMillis(100));
+
+        assertThat(page.holding()).isEmpty();
+    }
+
     private void runs(int number) {
         host.running = number;
         assertThat(guests.look()).isCompleted();

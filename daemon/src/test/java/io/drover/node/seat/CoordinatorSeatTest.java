@@ -23,6 +23,7 @@ import io.drover.model.Priority;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.model.UsualReport;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -331,8 +332,8 @@ class CoordinatorSeatTest {
     }
 
     private NodeOrders report(long sequence, boolean isListed) {
-        GuestReport guest =
-                new GuestReport(OWN, GuestState.RUNNING, 1L << 20, "", Optional.empty(), isListed, isListed, "", false);
+        GuestReport guest = new GuestReport(
+                OWN, GuestState.RUNNING, 1L << 20, "", Optional.empty(), isListed, isListed, "", false, Vitals.UNKNOWN);
         return seat.heard(UsualReport.of(SELF, 1)
                         .sequence(sequence)
                         .guests(List.of(guest))

@@ -26,6 +26,7 @@ public final class EmulatedHost implements Repository, Methods {
     private final HostShape shape;
     private final Misbehaviours misbehaviours = new Misbehaviours();
     private final NextFailures nextFailures = new NextFailures();
+    private final SystemLog systemLog = new SystemLog(this);
     final Map<String, Vm> vms = new LinkedHashMap<>();
     final Jobs jobs;
     final HostSettings settings;
@@ -57,6 +58,10 @@ public final class EmulatedHost implements Repository, Methods {
 
     public Misbehaviours misbehaviours() {
         return misbehaviours;
+    }
+
+    public SystemLog systemLog() {
+        return systemLog;
     }
 
     public Equipment equipment() {

@@ -12,6 +12,7 @@ import io.drover.sim.hyperv.wql.Condition.Operand;
 import io.drover.sim.hyperv.wql.Condition.Operator;
 import io.drover.sim.hyperv.wql.Lexer.Kind;
 import java.math.BigDecimal;
+import java.time.Instant;
 import java.util.Locale;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -166,6 +167,10 @@ final class Matching {
     private static int order(Object left, Object right) {
         if (left instanceof Boolean || right instanceof Boolean) {
             return Boolean.compare(truth(left), truth(right));
+        }
+        if (left instanceof Instant time) {
+            // Both are in UTC and of one length, so their texts are in the order of their times.
+            return DmtfTime.format(time).compareTo(right.toString());
         }
         Optional<BigDecimal> leftNumber = number(left);
         Optional<BigDecimal> rightNumber = number(right);

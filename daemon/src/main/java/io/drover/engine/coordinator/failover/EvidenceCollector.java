@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.failover;
 
+import io.drover.engine.coordinator.health.HealthWatch;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
@@ -58,6 +59,8 @@ public final class EvidenceCollector {
     private final TreeMap<NodeId, Long> votersOnDisk = new TreeMap<>();
     private final TreeMap<NodeId, TreeMap<NodeId, Revocation>> revocations = new TreeMap<>();
 
+    private final HealthWatch health = new HealthWatch();
+
     private VoterSet voters = VoterSet.NONE;
     private Optional<Instant> votersKnownSince = Optional.empty();
     private Optional<Instant> leaseKnownSince = Optional.empty();
@@ -113,7 +116,7 @@ public final class EvidenceCollector {
         if (SignsOfLife.isCutOff(self, view)) {
             wasCutOff(view.now());
         }
-        return view.with().takeovers(takeovers).findings(findings(view.now())).build();
+        return view.with().takeovers(takeovers).findings(findings(view)).build();
     }
 
     /** Records an outage of this coordinator's own node, which may predate its term. */
@@ -204,7 +207,7 @@ public final class EvidenceCollector {
         starting = next;
     }
 
-    private Findings findings(Instant now) {
+    private Findings findings(ClusterView view) {
         TreeMap<NodeId, Instant> knownSince = new TreeMap<>();
         known.forEach((node, incarnation) -> knownSince.put(node, incarnation.since));
         TreeMap<VmId, Instant> startingSince = new TreeMap<>();
@@ -222,7 +225,8 @@ public final class EvidenceCollector {
                 leaseKnownSince,
                 cutOffAt,
                 votersOnDisk,
-                ended(now));
+                ended(view.now()),
+                health.seen(view));
     }
 
     /** Returns, by voter, the revoked incarnations whose promises have all expired. */

@@ -63,6 +63,8 @@ public final class Intake {
             return FencingRequests.confirmDead(view, confirm);
         } else if (request instanceof Request.ClearQuarantine clear) {
             return FencingRequests.clearQuarantine(view, clear);
+        } else if (request instanceof Request.ClearFaults clear) {
+            return NodeRequests.clearFaults(view, clear);
         } else if (request instanceof Request.RemoveNode remove) {
             return MembershipRequests.remove(view, remove);
         } else if (request instanceof Request.AddVoter add) {

@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
+import io.drover.model.HostFault;
 import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -297,5 +298,33 @@ final class NodeRequests {
 
     private static String because(Request.Context context) {
         return context.reason().isEmpty() ? "" : " (" + context.reason() + ")";
+    }
+
+    static Verdict clearFaults(ClusterView view, Request.ClearFaults request) {
+        Optional<NodeView> found = view.node(request.node());
+        if (found.isEmpty()) {
+            return Verdicts.unknownNode(view, request.node());
+        }
+        NodeRecord node = found.get().record();
+        if (node.openFaults().isEmpty()) {
+            return Verdicts.refused(
+                    "nothing is cleared on node '" + node.id() + "'",
+                    "it has no hardware fault",
+                    "drover node show " + node.id());
+        }
+        String faults = node.openFaults().stream()
+                .map(fault -> fault.found().evidence())
+                .collect(Collectors.joining("; "));
+        return Verdicts.put(
+                view,
+                request.context(),
+                node.withFaults(node.faults().stream()
+                        .map(fault -> new HostFault(fault.found(), true))
+                        .toList()),
+                Reason.of(
+                        Severity.INFO,
+                        Topic.HEALTH,
+                        node.id(),
+                        "has its hardware faults cleared (" + faults + ")" + Verdicts.because(request.context())));
     }
 }

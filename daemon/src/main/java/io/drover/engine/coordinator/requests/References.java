@@ -71,6 +71,8 @@ public final class References {
             return new Request.ConfirmDead(context, nodeInAnyCase(view, confirm.node()), confirm.force());
         } else if (request instanceof Request.ClearQuarantine clear) {
             return new Request.ClearQuarantine(context, node(view, clear.node()));
+        } else if (request instanceof Request.ClearFaults clear) {
+            return new Request.ClearFaults(context, node(view, clear.node()));
         } else if (request instanceof Request.RemoveNode remove) {
             return new Request.RemoveNode(context, node(view, remove.node()), remove.force());
         } else if (request instanceof Request.AddVoter add) {

@@ -159,6 +159,9 @@ public sealed interface Request {
     /** End a node's quarantine. */
     record ClearQuarantine(Context context, NodeId node) implements Request {}
 
+    /** Clear a node's hardware faults. */
+    record ClearFaults(Context context, NodeId node) implements Request {}
+
     /** Remove a node that is gone and owns no VMs; with {@code force}, even if unmanaged guests may run there. */
     record RemoveNode(Context context, NodeId node, boolean force) implements Request {}
 

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.round;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
@@ -10,6 +11,7 @@ import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.HealthLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -242,10 +244,12 @@ final class Occupancy {
         Optional<String> closed = isEmptied ? Optional.of("is being evacuated") : Optional.empty();
         PlacementPolicy policy = view.settings().placement();
         long cpus = (long) policy.cpuRatio() * report.map(NodeReport::cpus).orElse(0);
+        // A busy host is avoided like one with a warning.
+        boolean isBusy = view.findings().health().busy().contains(node.id());
         return new Host(
                 node.id(),
                 NodeStates.closed(decided, view).or(() -> closed),
-                node.health(),
+                HostHealth.of(decided, view).worse(isBusy ? HealthLevel.WARNING : HealthLevel.HEALTHY),
                 report.map(NodeReport::memoryTotal).orElse(0L),
                 report.map(NodeReport::memoryAvailable).orElse(0L) - load.promised,
                 load.here,

@@ -32,6 +32,7 @@ import java.util.TreeSet;
  * @param votersOnDisk the newest voter set version each voter has reported having on disk; 0 if it reported none
  * @param revocations for each voter, the highest revoked incarnation of each node that it has reported having on disk,
  *     once its last promise to that node has expired
+ * @param health what it has concluded about failing hosts and guests
  */
 @RecordBuilder
 public record Findings(
@@ -47,7 +48,8 @@ public record Findings(
         Optional<Instant> leaseKnownSince,
         Optional<Instant> cutOffAt,
         SortedMap<NodeId, Long> votersOnDisk,
-        SortedMap<NodeId, SortedMap<NodeId, Long>> revocations) {
+        SortedMap<NodeId, SortedMap<NodeId, Long>> revocations,
+        HealthFindings health) {
 
     /** The findings of a newly elected coordinator. */
     public static final Findings NONE = new Findings(
@@ -63,7 +65,8 @@ public record Findings(
             Optional.empty(),
             Optional.empty(),
             new TreeMap<>(),
-            new TreeMap<>());
+            new TreeMap<>(),
+            HealthFindings.NONE);
 
     public Findings {
         fenceable = Collections.unmodifiableSortedSet(new TreeSet<>(fenceable));

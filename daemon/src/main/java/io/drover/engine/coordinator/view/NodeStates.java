@@ -9,11 +9,9 @@ import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
-import io.drover.model.ProbeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.Comparator;
 import java.util.Optional;
 
 /**
@@ -167,7 +165,7 @@ public final class NodeStates {
         };
         return state.or(() -> stopping(node, view.now()))
                 .or(() -> withoutLease(node))
-                .or(() -> unhealthy(node))
+                .or(() -> unhealthy(node, view))
                 .or(() -> byItsReport(node));
     }
 
@@ -235,23 +233,10 @@ public final class NodeStates {
         });
     }
 
-    private static Optional<String> unhealthy(NodeView node) {
-        return node.health().compareTo(HealthLevel.CRITICAL) < 0
-                ? Optional.empty()
-                : Optional.of("is unhealthy: "
-                        + worstProbe(node).map(NodeStates::text).orElse("reported critical"));
-    }
-
-    /** Returns the node's worst unhealthy probe. Ties go to the first by name. */
-    public static Optional<ProbeStatus> worstProbe(NodeView node) {
-        return node.report().stream()
-                .flatMap(report -> report.probes().stream())
-                .filter(probe -> probe.level() != HealthLevel.HEALTHY)
-                .min(Comparator.comparing(ProbeStatus::level).reversed().thenComparing(ProbeStatus::name));
-    }
-
-    private static String text(ProbeStatus probe) {
-        return "probe " + probe.name() + ": " + probe.evidence();
+    private static Optional<String> unhealthy(NodeView node, ClusterView view) {
+        return HostHealth.worst(node, view)
+                .filter(signal -> signal.level().compareTo(HealthLevel.CRITICAL) >= 0)
+                .map(signal -> "is unhealthy: probe " + signal.name() + ": " + signal.evidence());
     }
 
     /** Describes the progress toward proving that a node is fenced. */

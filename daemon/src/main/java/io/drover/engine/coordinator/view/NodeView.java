@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.GuestReport;
-import io.drover.model.HealthLevel;
+import io.drover.model.HostAbilities;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -30,16 +30,35 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
      * @param at when it arrived, on the coordinator's clock
      * @param guests the report's entry for each guest
      * @param renewals the renewals the sender has seen as a voter, by node
+     * @param ailing the guests that are silent or stalled
+     * @param guestLoad see {@link NodeReport#guestLoad}
      */
     public record Heard(
-            NodeReport report, Instant at, Map<VmId, GuestReport> guests, Map<NodeId, List<RenewalSeen>> renewals) {
+            NodeReport report,
+            Instant at,
+            Map<VmId, GuestReport> guests,
+            Map<NodeId, List<RenewalSeen>> renewals,
+            List<GuestReport> ailing,
+            double guestLoad) {
         public Heard(NodeReport report, Instant at) {
-            this(report, at, byName(report), byNode(report));
+            this(report, at, byName(report));
+        }
+
+        private Heard(NodeReport report, Instant at, Map<VmId, GuestReport> guests) {
+            this(
+                    report,
+                    at,
+                    guests,
+                    byNode(report),
+                    report.guests().stream()
+                            .filter(guest -> guest.vitals().isAiling())
+                            .toList(),
+                    report.guestLoad());
         }
 
         /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
         public Heard followedBy(NodeReport next, Instant now) {
-            return new Heard(next, now, next.guests().equals(report.guests()) ? guests : byName(next), byNode(next));
+            return new Heard(next, now, next.guests().equals(report.guests()) ? guests : byName(next));
         }
 
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
@@ -76,8 +95,8 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         return heard.isPresent() && heard.get().report().incarnation() == record.incarnation();
     }
 
-    /** Returns the reported health, or healthy if there is no report. */
-    public HealthLevel health() {
-        return report().map(NodeReport::health).orElse(HealthLevel.HEALTHY);
+    /** Returns what {@code report()} offers to VMs. */
+    public HostAbilities abilities() {
+        return isReported() ? heard.orElseThrow().report().abilities() : HostAbilities.UNKNOWN;
     }
 }

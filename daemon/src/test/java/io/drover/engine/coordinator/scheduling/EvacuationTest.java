@@ -57,7 +57,8 @@ class EvacuationTest {
         assertThat(ended.actor()).isEqualTo(Operation.SELF);
         String why = "probe disk is " + level.name().toLowerCase(Locale.ROOT) + ": disk is at 99 %";
         assertThat(ended.reason()).isEqualTo(why);
-        assertThat(cluster.told()).contains("hv1 is evacuating its 2 VMs: " + why);
+        assertThat(cluster.told())
+                .contains("hv1 is evacuating its 2 VMs" + (level == HealthLevel.FATAL ? " by restarts: " : ": ") + why);
         assertThat(cluster.reasons().get(0).severity()).isEqualTo(Severity.WARNING);
         assertThat(List.of("vm1", "vm2")).noneMatch(vm -> cluster.nodeOf(vm).equals("hv1"));
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);

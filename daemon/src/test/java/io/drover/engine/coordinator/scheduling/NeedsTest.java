@@ -10,6 +10,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
 import io.drover.model.HostAbilities;
 import io.drover.model.Need;
+import io.drover.model.ShareReach;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
@@ -33,7 +34,10 @@ class NeedsTest {
                 lack(new Need(Need.Kind.GUARDIAN, List.of("key")), "lacks the key of its TPM"),
                 lack(new Need(Need.Kind.VERSION, List.of("5.0")), "cannot run configuration version 5.0"),
                 lack(Need.FIBRE_CHANNEL, "has no Fibre Channel"),
-                Arguments.of(vm(), HostAbilities.UNKNOWN.withUnreachable(Set.of("\\\\fs\\vms")), "does not reach"),
+                Arguments.of(
+                        vm(),
+                        HostAbilities.UNKNOWN.withShares(Map.of("\\\\fs\\vms", ShareReach.MISSING)),
+                        "does not reach"),
                 Arguments.of(vm(), HostAbilities.UNKNOWN.withCopies(Set.of(new VmId("db"))), "has a replica"));
     }
 

@@ -143,7 +143,7 @@ class FaultKindsTest extends AffinityRulesFixture {
         assertThat(faults()).isEmpty();
 
         cluster.running("c", "hv3", 30).ticks(2);
-        assertThat(faults()).containsExactly("no_spare_room/");
+        assertThat(faults()).containsExactly("no_spare_room/", "vm_unsafe/a", "vm_unsafe/b", "vm_unsafe/c");
 
         cluster.ask(Requests.drain("hv3"));
         assertThat(faults()).doesNotContain("no_spare_room/");

@@ -75,7 +75,8 @@ class NodeStatesTest {
                 false,
                 0,
                 Optional.empty(),
-                false);
+                false,
+                List.of());
         return new NodeView(
                 record,
                 session ? Optional.of(new LiveNode(NODE, incarnation, "", "", "")) : Optional.empty(),
@@ -160,7 +161,8 @@ class NodeStatesTest {
                 new ProbeStatus("net", HealthLevel.WARNING, "slow", NOW),
                 new ProbeStatus("clock", HealthLevel.WARNING, "3 s off", NOW));
 
-        assertThat(NodeStates.worstProbe(node).orElseThrow().name()).isEqualTo("clock");
+        assertThat(HostHealth.worst(node, HealthFindings.NONE).orElseThrow().name())
+                .isEqualTo("clock");
         assertThat(NodeStates.closed(node, view(node, Duration.ofHours(1)))).isEmpty();
     }
 
@@ -175,7 +177,7 @@ class NodeStatesTest {
                 new ProbeStatus("disk", HealthLevel.FATAL, "gone", NOW));
 
         assertThat(node.report()).isEmpty();
-        assertThat(node.health()).isEqualTo(HealthLevel.HEALTHY);
+        assertThat(HostHealth.worst(node, HealthFindings.NONE)).isEmpty();
     }
 
     @Test
@@ -223,7 +225,8 @@ class NodeStatesTest {
     void aHealthyProbeIsNeverTheWorst() {
         ProbeStatus healthy = new ProbeStatus("bus", HealthLevel.HEALTHY, "", NOW);
 
-        assertThat(NodeStates.worstProbe(node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, "1s", healthy)))
+        assertThat(HostHealth.worst(
+                        node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, "1s", healthy), HealthFindings.NONE))
                 .isEmpty();
     }
 

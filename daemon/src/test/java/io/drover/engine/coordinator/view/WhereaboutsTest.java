@@ -16,6 +16,7 @@ import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.UsualReport;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -76,8 +77,8 @@ class WhereaboutsTest {
 
     private static ClusterView view(boolean isListed, int silentSeconds, Map<VmId, VmRecord> vms) {
         Instant now = ClusterModel.START;
-        GuestReport guest =
-                new GuestReport(VM.id(), GuestState.RUNNING, 0, "", Optional.empty(), isListed, false, "", false);
+        GuestReport guest = new GuestReport(
+                VM.id(), GuestState.RUNNING, 0, "", Optional.empty(), isListed, false, "", false, Vitals.UNKNOWN);
         NodeView.Heard heard = new NodeView.Heard(
                 UsualReport.of(HOST, 1).guests(List.of(guest)).build(), now.minusSeconds(silentSeconds));
         NodeView node = new NodeView(NodeRecord.unseen(HOST, true).joined(), Optional.empty(), Optional.of(heard));

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Balancer;
 import io.drover.model.BalanceMode;
 import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -19,14 +20,16 @@ import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /**
- * Plans a balance of memory use, and begins one by itself if {@code placement.balance} is automatic. Three things keep
+ * Plans a balance of memory use and {@link HotSpots}, and begins one by itself if {@code placement.balance} is automatic. Three things keep
  * VMs from going back and forth: it begins only far above the difference at which it ends, only after a quiet time, and
  * it moves a VM at most once a day.
  */
@@ -61,7 +64,7 @@ public final class BalancePlanner {
             return;
         }
         Balancer balancer = balancer(round, OperationHistory.movedAutomatically(round, REST));
-        Plan plan = balancer.gap() > TRIGGER ? plan(round, balancer, false) : Plan.EMPTY;
+        Plan plan = balancer.gap() > TRIGGER || balancer.hasMoves() ? plan(round, balancer, false) : Plan.EMPTY;
         if (!plan.moves().isEmpty()) {
             begin(round, plan, Purpose.PLACEMENT, Operation.SELF, plan.notes().get(0), "");
         }
@@ -72,15 +75,19 @@ public final class BalancePlanner {
         return plan(round, balancer(round, Set.of()), true);
     }
 
+    /** Returns a balancer that has the moves off the hot spots already. */
     private static Balancer balancer(Round round, Set<VmId> resting) {
-        return new Balancer(
+        Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
+                .filter(vm -> !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
+                .map(VmRecord::spec)
+                .toList();
+        Balancer balancer = new Balancer(
                 round.hosts(),
                 round.affinity(),
-                node -> round.vms().placedOn(node).stream()
-                        .filter(vm -> !resting.contains(vm.id()) && AutoMoves.isSteady(round, vm))
-                        .map(VmRecord::spec)
-                        .toList(),
-                moves -> SpareRoom.allows(round, moves));
+                movable,
+                moves -> HotSpots.allows(round.view(), moves) && SpareRoom.allows(round, moves));
+        HotSpots.relieve(round.view(), balancer, movable);
+        return balancer;
     }
 
     /** Stores the operation that carries out a plan. A new kind of operation would be unreadable for older agents. */

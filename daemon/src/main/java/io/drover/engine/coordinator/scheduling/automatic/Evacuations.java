@@ -4,12 +4,15 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.LostInMigration;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HealthFindings;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
+import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
@@ -20,15 +23,20 @@ import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.Topic;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Automatically evacuates unhealthy nodes by live migration, for as long as they stay unhealthy. */
+/**
+ * Evacuates unhealthy nodes for as long as they stay unhealthy: by live migration, and as the last step by restarting
+ * their VMs elsewhere. A fatal probe begins at the last step; a critical one reaches it after {@code
+ * health.restartAfter}.
+ */
 public final class Evacuations {
     /** A node that reports but has had no session for this long is evacuated: it may not recover by itself. */
     static final Duration ISOLATION = Duration.ofSeconds(60);
@@ -52,19 +60,41 @@ public final class Evacuations {
         for (NodeView node : view.nodes().values()) {
             Optional<String> cause = cause(node, view);
             if (cause.isPresent()) {
-                begin(round, node.id(), cause.get());
+                boolean restarts = isAtLastStep(node, view);
+                if (restarts) {
+                    cancel(round, node.id(), operation -> !operation.force(), "has no more time for live migrations");
+                }
+                begin(round, node.id(), cause.get(), restarts);
             } else if (isWell(node, view)) {
-                end(round, node.id());
+                cancel(
+                        round,
+                        node.id(),
+                        operation -> true,
+                        HostHealth.whySpared(node, view)
+                                .map(why -> "keeps its VMs: " + why)
+                                .orElse("is healthy again and keeps its VMs"));
             }
         }
     }
 
-    private static void begin(Round round, NodeId node, String why) {
+    /** A comparison with other hosts is too weak a reason to stop a guest. */
+    private static boolean isAtLastStep(NodeView node, ClusterView view) {
+        HealthFindings findings = view.findings().health();
+        Instant since = findings.closedSince().get(node.id());
+        return since != null
+                && HostHealth.worst(node, view)
+                        .filter(signal -> !signal.equals(findings.suspicions().get(node.id())))
+                        .filter(signal -> signal.level() == HealthLevel.FATAL
+                                || HealthPolicy.isOver(view.settings().health().restartAfter(), since, view.now()))
+                        .isPresent();
+    }
+
+    private static void begin(Round round, NodeId node, String why, boolean restarts) {
         List<VmRecord> here = round.vms().placedOn(node).stream()
                 .filter(vm -> !vm.spec().isWatched() && !vm.isParked())
                 .toList();
         int count = here.size() + OtherVms.roles(round.view(), node).size();
-        if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here)) {
+        if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here, restarts)) {
             return;
         }
         Operation evacuation = Operation.begun(
@@ -74,23 +104,27 @@ public final class Evacuations {
                         round.view().now())
                 .node(node)
                 .reason(why)
+                .force(restarts)
                 .build();
         round.put(
                 evacuation,
-                Reason.of(Severity.WARNING, Topic.EVACUATION, node, "is evacuating its " + count + " VMs: " + why)
+                Reason.of(
+                                Severity.WARNING,
+                                Topic.EVACUATION,
+                                node,
+                                "is evacuating its " + count + (restarts ? " VMs by restarts: " : " VMs: ") + why)
                         .in(evacuation.id()));
     }
 
-    /** Cancels the automatic evacuation of a recovered node, which keeps its remaining VMs. */
-    private static void end(Round round, NodeId node) {
+    /** Cancels a node's automatic evacuation. */
+    private static void cancel(Round round, NodeId node, Predicate<Operation> which, String why) {
         for (Operation operation : round.running()) {
             boolean isMeant = operation.purpose() == Purpose.FAILING_HOST
                     && operation.node().equals(Optional.of(node));
-            if (isMeant && !operation.cancelRequested()) {
+            if (isMeant && which.test(operation) && !operation.cancelRequested()) {
                 round.put(
                         operation.cancelling(),
-                        Reason.of(Severity.INFO, Topic.EVACUATION, node, "is healthy again and keeps its VMs")
-                                .in(operation.id()));
+                        Reason.of(Severity.INFO, Topic.EVACUATION, node, why).in(operation.id()));
             }
         }
     }
@@ -103,11 +137,13 @@ public final class Evacuations {
     /**
      * Returns whether to hold off after an evacuation: for a delay, and then until some VM can move. The delay grows
      * with the number of times the VMs moved in the last hour, so an intermittent fault does not bounce them around.
+     * The last step does not wait for the live migrations before it.
      */
-    private static boolean rests(Round round, NodeId node, List<VmRecord> here) {
+    private static boolean rests(Round round, NodeId node, List<VmRecord> here, boolean restarts) {
         Instant now = round.view().now();
         List<Operation> recent = round.operations().stream()
                 .filter(operation -> operation.kind() == OperationKind.EVACUATE
+                        && (!restarts || operation.force())
                         && operation
                                 .finishedAt()
                                 .filter(end -> Duration.between(end, now).compareTo(MEMORY) <= 0)
@@ -131,17 +167,15 @@ public final class Evacuations {
         }
         return !ofNode.isEmpty()
                 && OtherVms.roles(round.view(), node).isEmpty()
-                && here.stream()
-                        .noneMatch(vm -> vm.spec().leavesLive()
-                                && !LostInMigration.isRecent(round.view(), vm)
-                                && Destinations.toMove(
-                                                round,
-                                                round.hosts(),
-                                                vm.withSpec(vm.spec().carryingFiles()),
-                                                node,
-                                                List.of(),
-                                                Optional.empty())
-                                        instanceof Choice.Chosen);
+                && here.stream().noneMatch(vm -> canLeave(round, node, vm, restarts));
+    }
+
+    private static boolean canLeave(Round round, NodeId node, VmRecord vm, boolean restarts) {
+        boolean isRestarted = restarts && vm.spec().failsOver();
+        VmSpec moving = isRestarted ? vm.spec().atRest() : vm.spec().carryingFiles();
+        return (isRestarted || (vm.spec().leavesLive() && !LostInMigration.isRecent(round.view(), vm)))
+                && Destinations.toMove(round, round.hosts(), vm.withSpec(moving), node, List.of(), Optional.empty())
+                        instanceof Choice.Chosen;
     }
 
     private static boolean hasMoved(Operation operation, VmRecord vm) {
@@ -154,8 +188,7 @@ public final class Evacuations {
     /** Returns whether a node reports no problem that calls for evacuation. */
     private static boolean isWell(NodeView node, ClusterView view) {
         NodeState state = NodeStates.of(node, view);
-        return (state == NodeState.UP || state == NodeState.PAUSED)
-                && node.health().compareTo(HealthLevel.CRITICAL) < 0;
+        return (state == NodeState.UP || state == NodeState.PAUSED) && !HostHealth.isCritical(node, view);
     }
 
     /** Returns why a node must be evacuated. Empty if it need not be, or cannot be asked to send VMs. */
@@ -165,21 +198,14 @@ public final class Evacuations {
         }
         NodeState state = NodeStates.of(node, view);
         return switch (state) {
-            case UP, PAUSED -> illness(node);
+            case UP, PAUSED ->
+                HostHealth.worst(node, view)
+                        .filter(signal -> HostHealth.isCritical(node, view))
+                        .map(HostHealth::text);
             case QUARANTINED -> Optional.of("it is quarantined, since it was lost too often");
             case ISOLATED -> isolation(node, view);
             case JOINING, DOWN -> Optional.empty();
         };
-    }
-
-    private static Optional<String> illness(NodeView node) {
-        if (node.health().compareTo(HealthLevel.CRITICAL) < 0) {
-            return Optional.empty();
-        }
-        return Optional.of(NodeStates.worstProbe(node)
-                .map(probe -> "probe " + probe.name() + " is "
-                        + probe.level().name().toLowerCase(Locale.ROOT) + ": " + probe.evidence())
-                .orElse("it reports critical"));
     }
 
     private static Optional<String> isolation(NodeView node, ClusterView view) {

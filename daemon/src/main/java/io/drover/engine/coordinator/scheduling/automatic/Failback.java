@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Host;
@@ -88,7 +89,8 @@ public final class Failback {
     /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */
     private static boolean isInviting(Round round, NodeView node) {
         return NodeStates.of(node, round.view()) == NodeState.UP
-                && node.health() == HealthLevel.HEALTHY
+                && HostHealth.of(node, round.view()) == HealthLevel.HEALTHY
+                && !round.view().findings().health().busy().contains(node.id())
                 && NodeStates.closed(node, round.view()).isEmpty()
                 && round.operations().stream()
                         .noneMatch(operation -> operation.kind() == OperationKind.EVACUATE

@@ -13,6 +13,7 @@ import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -41,11 +42,9 @@ public final class RestartSteps {
         if (!(decision instanceof MovePlanner.Target chosen)) {
             return waitOrShutDown(round, operation, step, vm, owner, (MovePlanner.Blocked) decision);
         }
-        String how = operation.force() ? ", as forced" : ", as requested";
         boolean isSaved = isSaved(round, step);
-        StopRequest.Way way = step.kind() == MoveKind.QUICK ? StopRequest.Way.SAVE : StopRequest.Way.SHUT_DOWN;
         round.put(
-                vm.withStopRequest(new StopRequest(operation.id(), way))
+                vm.withStopRequest(new StopRequest(operation.id(), way(round, operation, step, vm, owner)))
                         .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
@@ -53,10 +52,31 @@ public final class RestartSteps {
                                 vm.id(),
                                 (isSaved ? "is saved on " : "is stopped on ") + owner + " to be "
                                         + (isSaved ? "restored" : "started") + " on another node"
-                                        + (operation.isForShutdown() ? ", because its host is shutting down" : how))
+                                        + cause(operation))
                         .in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
         return step.begun(chosen.node(), round.view().now());
+    }
+
+    private static StopRequest.Way way(
+            Round round, Operation operation, OperationStep step, VmRecord vm, NodeId owner) {
+        if (step.kind() == MoveKind.QUICK) {
+            return StopRequest.Way.SAVE;
+        }
+        // A guest cannot shut down without its disks.
+        boolean isCutOff = operation.purpose() == Purpose.FAILING_HOST
+                && round.view()
+                        .node(owner)
+                        .flatMap(node -> node.abilities().lostShare(vm.spec()))
+                        .isPresent();
+        return isCutOff ? StopRequest.Way.TURN_OFF : StopRequest.Way.SHUT_DOWN;
+    }
+
+    private static String cause(Operation operation) {
+        if (operation.isAutomatic()) {
+            return operation.isForShutdown() ? ", because its host is shutting down" : ", because its host is failing";
+        }
+        return operation.force() ? ", as forced" : ", as requested";
     }
 
     /** Returns whether a move keeps the guest's memory. A quick one does not on every hypervisor. */

@@ -2,10 +2,10 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
@@ -132,7 +132,7 @@ public final class WindowsDrains {
     }
 
     private static boolean isInService(NodeView node, ClusterView view) {
-        return NodeStates.of(node, view) == NodeState.UP && node.health().compareTo(HealthLevel.CRITICAL) < 0;
+        return NodeStates.of(node, view) == NodeState.UP && !HostHealth.isCritical(node, view);
     }
 
     /** Returns how far a node's Windows cluster is with a drain, an evacuation or a resume. */

@@ -18,6 +18,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.Purpose;
 import io.drover.model.StepState;
 import io.drover.model.Tie;
 import io.drover.model.VmId;
@@ -184,7 +185,11 @@ public final class MovePlanner {
         if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
             Function<Host, Optional<String>> objections =
                     Placement.objections(moving(vm.spec(), step), hosts, round.affinity());
-            HealthLevel health = round.view().node(target.node()).orElseThrow().health();
+            HealthLevel health = hosts.stream()
+                    .filter(host -> host.id().equals(ready.get().node()))
+                    .findFirst()
+                    .orElseThrow()
+                    .health();
             long rate = links.rate(target.node());
             long fastest = hosts.stream()
                     .filter(host -> host.health() == health && links.rate(host.id()) > rate)
@@ -303,10 +308,14 @@ public final class MovePlanner {
         if (operation.isForShutdown()) {
             return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
         }
+        boolean isLastStep = operation.force() && operation.purpose() == Purpose.FAILING_HOST;
+        if (isLastStep && vm.spec().failsOver()) {
+            return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
+        }
         if (vm.spec().leavesLive()) {
             return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
-        if (operation.force() && vm.spec().traits().pin().isEmpty()) {
+        if (operation.force() && !isLastStep && vm.spec().traits().pin().isEmpty()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")

@@ -44,12 +44,17 @@ public final class SpareRoom {
 
     /** Returns the worst loss of one host, of two and so on, up to the first that leaves VMs without room. */
     public static List<FailureImpact> worstLosses(ClusterView view) {
-        return capacity(new Round(view), List.of(), THOROUGH).worstUpTo(Limits.SPARE_HOSTS);
+        return failovers(new Round(view)).worstUpTo(Limits.SPARE_HOSTS);
+    }
+
+    /** Returns the plans for the loss of any host. */
+    public static WhatIf failovers(Round round) {
+        return capacity(round, List.of(), THOROUGH);
     }
 
     /** Returns the loss of each site and each rack, by its name. */
     public static Map<String, FailureImpact> lossesOfPlaces(ClusterView view) {
-        WhatIf plans = capacity(new Round(view), List.of(), THOROUGH);
+        WhatIf plans = failovers(new Round(view));
         Map<String, FailureImpact> losses = new LinkedHashMap<>();
         view.settings()
                 .placement()

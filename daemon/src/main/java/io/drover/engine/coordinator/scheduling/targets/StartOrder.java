@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.model.GuestReport;
 import io.drover.model.NodeReport;
 import io.drover.model.Phase;
+import io.drover.model.ReadySign;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -67,10 +68,14 @@ public final class StartOrder {
         if (isComing) {
             return Optional.of(" does not run yet");
         }
-        return isWarmingUp(round.view(), vm)
-                ? Optional.of(
-                        " has not run for " + DurationText.format(vm.spec().readyAfter()) + " yet")
-                : Optional.empty();
+        return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
+    }
+
+    private static String whyNotReady(VmSpec vm) {
+        if (vm.readyWhen().equals(ReadySign.NONE)) {
+            return " has not run for " + DurationText.format(vm.readyAfter()) + " yet";
+        }
+        return " is not ready yet (readyWhen=" + vm.readyWhen() + ")";
     }
 
     /** After a power cut no coordinator has seen the start, so the node's word counts too. */

@@ -1,6 +1,4 @@
-package io.drover.hypervisor;
-
-import io.drover.model.HealthLevel;
+package io.drover.model;
 
 /**
  * A host condition that an operator should know about.

@@ -1,0 +1,52 @@
+package io.drover.sim.hyperv.host;
+
+import io.drover.sim.hyperv.repository.CimObject;
+import io.drover.sim.hyperv.schema.SchemaClass;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** A host's System log, and the health of its own disk. Both outlast a reboot. Used under the site's lock. */
+public final class SystemLog {
+    private record Entry(String source, long code, Instant at) {}
+
+    private final EmulatedHost host;
+    private final List<Entry> entries = new ArrayList<>();
+    private long diskHealth;
+
+    SystemLog(EmulatedHost host) {
+        this.host = host;
+    }
+
+    /** Logs an event that happened some time ago. */
+    public void add(String source, long code, Duration ago) {
+        entries.add(new Entry(source, code, host.now().minus(ago)));
+    }
+
+    /** Sets the disk's HealthStatus: 0 healthy, 1 warning, 2 unhealthy, 5 unknown. */
+    public void setDiskHealth(long status) {
+        diskHealth = status;
+    }
+
+    List<CimObject> events(SchemaClass type) {
+        return IntStream.range(0, entries.size())
+                .mapToObj(index -> new CimObject(type)
+                        .with("Logfile", "System")
+                        .with("RecordNumber", index + 1L)
+                        .with("SourceName", entries.get(index).source())
+                        .with("EventCode", entries.get(index).code())
+                        .with("Message", new Texts(host.site().language()).text("hardware"))
+                        .with("TimeGenerated", entries.get(index).at()))
+                .toList();
+    }
+
+    List<CimObject> disks(SchemaClass type) {
+        return List.of(new CimObject(type)
+                .with("ObjectId", Switches.id(host.hostName(), "disk"))
+                .with("DeviceId", "0")
+                .with("FriendlyName", "Emulated disk")
+                .with("HealthStatus", diskHealth));
+    }
+}

@@ -1,0 +1,63 @@
+package io.drover.sim.scenario;
+
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.sim.checks.Checks;
+import io.drover.sim.checks.Violation;
+import io.drover.sim.kernel.Kernel;
+import io.drover.sim.shell.SimCluster;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Puts {@code drover validate} to the test: one host of a cluster that has recovered dies, and its safe VMs must run again. */
+final class LastLoss {
+    private static final long SECOND = 1_000_000_000L;
+    private static final long LIMIT = 600 * SECOND;
+
+    private LastLoss() {}
+
+    /** Kills the host that the seed picks, and returns the promises that were broken. */
+    static List<Violation> play(SimCluster cluster, Checks checks, long seed) {
+        Kernel kernel = cluster.world().kernel();
+        Optional<ClusterView> view =
+                cluster.coordinator().flatMap(agent -> agent.node().seat().view());
+        if (view.isEmpty() || LivenessCheck.hasLostItsVoters(cluster)) {
+            return List.of();
+        }
+        SortedMap<NodeId, Set<VmId>> safe = new TreeMap<>();
+        Validation.of(view.get()).failovers().forEach((vm, outlook) -> {
+            if (outlook.isPossible()) {
+                NodeId host = view.get()
+                        .vm(vm)
+                        .flatMap(record -> record.phase().node())
+                        .orElseThrow();
+                safe.computeIfAbsent(host, unused -> new TreeSet<>()).add(vm);
+            }
+        });
+        if (safe.isEmpty()) {
+            return List.of();
+        }
+        NodeId host = List.copyOf(safe.keySet()).get(Math.floorMod(seed, safe.size()));
+        Set<VmId> waiting = Objects.requireNonNull(safe.get(host));
+        cluster.disturb();
+        cluster.machine(host).powerOff("it is lost last, with the safe VMs " + waiting);
+        long end = kernel.now() + LIMIT;
+        while (!waiting.isEmpty() && kernel.now() < end && !checks.isBroken()) {
+            cluster.runUntil(kernel.now() + 3 * SECOND, checks::isBroken);
+            waiting.removeIf(vm -> !cluster.ledger().account(vm).hosts().isEmpty());
+        }
+        return waiting.isEmpty() || checks.isBroken()
+                ? checks.violations()
+                : List.of(new Violation(
+                        "safe VMs run again",
+                        kernel.now(),
+                        waiting + " were called safe, and have not run since " + host + " died"));
+    }
+}

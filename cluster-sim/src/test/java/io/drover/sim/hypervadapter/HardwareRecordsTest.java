@@ -1,0 +1,59 @@
+package io.drover.sim.hypervadapter;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.HealthLevel;
+import io.drover.model.HostAspect;
+import io.drover.model.HostFinding;
+import io.drover.sim.hyperv.EmulatedHostsSettings;
+import io.drover.sim.hyperv.host.SystemLog;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Set;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+@Tag("integration")
+class HardwareRecordsTest {
+    private static final String WHEA = "Microsoft-Windows-WHEA-Logger";
+
+    @ParameterizedTest
+    @ValueSource(strings = {"en-US", "ja-JP"})
+    void eventsAreKnownBySourceAndNumberInAnyLanguage(String language, @TempDir Path folder) throws IOException {
+        try (TwoHosts site = new TwoHosts(
+                folder, EmulatedHostsSettings.usual(folder).of(2, 0).speaking(language, false))) {
+            SystemLog log = site.hosts.host("HV1").systemLog();
+            log.add(WHEA, 18, Duration.ofDays(1));
+            log.add("Microsoft-Windows-Kernel-General", 1, Duration.ZERO);
+            IntStream.range(0, 50).forEach(each -> log.add(WHEA, 17, Duration.ZERO));
+            IntStream.range(0, 9).forEach(each -> log.add(WHEA, 19, Duration.ZERO));
+            assertThat(site.one.inspect(HostAspect.HARDWARE, Set.of()))
+                    .as("noise")
+                    .isEmpty();
+            assertThat(site.one.inspect(HostAspect.DISKS, Set.of())).isEmpty();
+
+            log.add(WHEA, 47, Duration.ZERO);
+            log.add(WHEA, 18, Duration.ofMinutes(5));
+            log.add("disk", 7, Duration.ZERO);
+            log.setDiskHealth(2);
+            assertThat(site.one.inspect(HostAspect.HARDWARE, Set.of()))
+                    .containsExactly(
+                            new HostFinding(
+                                    HealthLevel.CRITICAL,
+                                    "Windows has logged a fatal hardware error (System log, " + WHEA
+                                            + " 18, record 63)"),
+                            new HostFinding(
+                                    HealthLevel.WARNING,
+                                    "Windows has logged many corrected hardware errors (System log, " + WHEA
+                                            + " 47, record 62)"));
+            assertThat(site.one.inspect(HostAspect.DISKS, Set.of()))
+                    .extracting(HostFinding::level)
+                    .containsExactly(HealthLevel.WARNING, HealthLevel.CRITICAL);
+            assertThat(site.two.inspect(HostAspect.HARDWARE, Set.of())).isEmpty();
+        }
+    }
+}

@@ -1,0 +1,128 @@
+package io.drover.cli;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
+import io.drover.api.json.ProtoWords;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.output.Colour;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.Fault;
+import io.drover.model.FaultKind;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Outlook;
+import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover validate}. */
+@Command(
+        name = "validate",
+        description = {
+            "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
+            "Exit code 1: a protected VM could not fail over, a host could not be drained, or a fencing device fails its test."
+        })
+final class ValidateCommand extends BaseCommand.Client {
+    @Parameters(paramLabel = "VM", description = "Only these VMs, and no hosts.")
+    private List<String> names = List.of();
+
+    @Override
+    ExitCode run(ClusterClient client) {
+        GetStatusResponse status = client.status();
+        if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "no VM could fail over now",
+                    "the cluster has no coordinator",
+                    "see why with: drover status");
+        }
+        List<VmStatus> vms = names.isEmpty()
+                ? status.getVmsList()
+                : names.stream().map(name -> Lookup.vm(status, name)).toList();
+        List<NodeStatus> hosts = status.getNodesList().stream()
+                .filter(node -> names.isEmpty() && node.hasDrain())
+                .toList();
+        if (status.getNodesList().stream().noneMatch(NodeStatus::hasDrain) && status.getVmsCount() > 0) {
+            throw CommandException.of(
+                    ExitCode.FAILED,
+                    "the cluster cannot be validated",
+                    "its coordinator is too old",
+                    "upgrade " + status.getCoordinator());
+        }
+        List<String> devices = status.getProblemsList().stream()
+                .filter(problem -> Fault.of(problem).kind() == FaultKind.FENCING_DEVICE)
+                .toList();
+        program().printer().print(() -> tree(vms, hosts, devices), () -> lines(vms, hosts, devices));
+        boolean isWell = vms.stream().noneMatch(this::isUnsafe)
+                && hosts.stream().allMatch(host -> host.getDrain().getPossible());
+        return isWell && devices.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private boolean isUnsafe(VmStatus vm) {
+        boolean isMeantTo =
+                vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
+        return vm.hasFailover() && !vm.getFailover().getPossible() && (isMeantTo || !names.isEmpty());
+    }
+
+    private static JsonNode tree(List<VmStatus> vms, List<NodeStatus> hosts, List<String> devices) {
+        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        ArrayNode ofVms = tree.putArray("vms");
+        vms.forEach(vm -> ofVms.addObject()
+                .put("name", vm.getName())
+                .put("node", vm.getNode())
+                .set("failover", vm.hasFailover() ? ProtoJson.tree(vm.getFailover()) : tree.nullNode()));
+        ArrayNode ofHosts = tree.putArray("nodes");
+        hosts.forEach(
+                host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
+        devices.forEach(tree.putArray("problems")::add);
+        return tree;
+    }
+
+    private List<String> lines(List<VmStatus> vms, List<NodeStatus> hosts, List<String> devices) {
+        Table ofVms = new Table()
+                .column("VM")
+                .column("NODE")
+                .column("COULD FAIL OVER")
+                .column("WHY NOT");
+        for (VmStatus vm : vms) {
+            Outlook outlook = vm.getFailover();
+            ofVms.row(
+                    vm.getName(),
+                    vm.getNode(),
+                    vm.hasFailover() ? answer(outlook, "to " + outlook.getTarget()) : "",
+                    vm.hasFailover()
+                            ? outlook.getWhy()
+                            : "it is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
+        }
+        Table ofHosts = new Table().column("NODE").column("COULD BE DRAINED").column("WHY NOT");
+        hosts.forEach(host -> ofHosts.row(
+                host.getName(), answer(host.getDrain(), "yes"), host.getDrain().getWhy()));
+        long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
+        List<String> lines = new ArrayList<>();
+        lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would run again if their host died now");
+        for (Table table : List.of(ofVms, ofHosts)) {
+            if (!table.isEmpty()) {
+                lines.add("");
+                lines.addAll(table.lines(program().printer().colours()));
+            }
+        }
+        devices.forEach(problem -> lines.addAll(List.of("", problem)));
+        return lines;
+    }
+
+    private static Table.Cell answer(Outlook outlook, String yes) {
+        return outlook.getPossible() ? new Table.Cell(yes, Colour.GREEN) : new Table.Cell("no", Colour.RED);
+    }
+}

@@ -1,0 +1,54 @@
+package io.drover.cli.output;
+
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.GetIncidentResponse;
+import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.Outage;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** One incident as a story. */
+public final class IncidentView {
+    private IncidentView() {}
+
+    public static List<String> show(GetIncidentResponse answer, ZoneId zone, boolean colours) {
+        Incident incident = answer.getIncident();
+        List<String> lines = new ArrayList<>();
+        lines.add(answer.hasIncident() ? incident.getSummary() : "the events show no failure");
+        Details details = new Details(lines);
+        if (incident.hasFirstSign()) {
+            details.line("first sign", told(incident.getFirstSign(), zone));
+        }
+        incident.getProofsList().forEach(proof -> details.line("proof", told(proof, zone)));
+        incident.getToDoList().forEach(problem -> details.line("to do", problem));
+        details.line("no events of", String.join(", ", answer.getSilentNodesList()));
+        Table outages = new Table()
+                .column("VM")
+                .column("STOPPED")
+                .column("ON")
+                .numbers("FOR")
+                .column("BACK ON");
+        for (Outage outage : incident.getOutagesList()) {
+            outages.row(
+                    outage.getVm(),
+                    Quantities.date(outage.getSince(), zone),
+                    outage.getSource(),
+                    outage.hasLength() ? Quantities.duration(outage.getLength()) : "not back",
+                    outage.getTarget());
+        }
+        if (!outages.isEmpty()) {
+            lines.add("");
+            lines.addAll(outages.lines(colours));
+        }
+        if (answer.hasIncident()) {
+            lines.add("");
+            lines.addAll(EventView.list(incident.getEventsList(), zone, colours));
+        }
+        return lines;
+    }
+
+    private static String told(Event event, ZoneId zone) {
+        return Quantities.date(event.getAt(), zone) + "  " + event.getSubject() + ": " + event.getText();
+    }
+}

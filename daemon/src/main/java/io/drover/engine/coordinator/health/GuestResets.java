@@ -1,0 +1,101 @@
+package io.drover.engine.coordinator.health;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.GuestReport;
+import io.drover.model.HealthPolicy;
+import io.drover.model.NodeReport;
+import io.drover.model.TimeOrder;
+import io.drover.model.Vitals;
+import io.drover.model.VmFailure;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
+/** Decides which silent guests are reset. Only the coordinator sees whether many have fallen silent together. */
+public final class GuestResets {
+    /** Guests that fall silent within this time of each other may have one cause. */
+    private static final Duration TOGETHER = Duration.ofMinutes(2);
+
+    /** Guests are not all asked at once, so others may have fallen silent and not be known yet. */
+    private static final Duration LEAST_WAIT = Duration.ofSeconds(15);
+
+    private static final int MANY_ON_A_HOST = 2;
+    private static final int MANY_IN_THE_CLUSTER = 3;
+
+    private GuestResets() {}
+
+    /**
+     * Returns the guests that a node is to reset.
+     *
+     * @param cluster asked only if a guest is silent
+     */
+    public static List<VmId> due(Supplier<ClusterView> cluster, NodeReport report) {
+        List<VmId> silent = report.guests().stream()
+                .filter(guest -> guest.vitals() == Vitals.SILENT)
+                .map(GuestReport::vm)
+                .toList();
+        if (silent.isEmpty()) {
+            return silent;
+        }
+        Round round = new Round(cluster.get());
+        return silent.stream()
+                .filter(name -> round.vm(name).filter(vm -> isDue(round, vm)).isPresent())
+                .toList();
+    }
+
+    private static boolean isDue(Round round, VmRecord vm) {
+        Instant since = round.view().findings().health().ailingSince().get(vm.id());
+        return since != null
+                && HealthPolicy.isOver(
+                        TimeOrder.longer(vm.spec().resetAfter(), LEAST_WAIT),
+                        since,
+                        round.view().now())
+                && round.operationOn(vm.id()).isEmpty()
+                && hindrance(round.view(), vm).isEmpty();
+    }
+
+    /** Returns why a guest that is silent on its owner is not reset, however long that lasts. */
+    public static Optional<String> hindrance(ClusterView view, VmRecord vm) {
+        NodeView owner = view.node(vm.phase().node().orElseThrow()).orElseThrow();
+        if (vm.spec().isWatched()) {
+            return Optional.of("it is only watched");
+        } else if (vm.spec().resetAfter().isZero()) {
+            return Optional.of("its resetAfter is 0");
+        } else if (!view.settings().failover().isArmed(view.now())) {
+            return Optional.of("the cluster is disarmed");
+        } else if (FailureHistory.areTooMany(
+                vm.withFailure(new VmFailure(view.now(), owner.id(), "", vm.generation())), view)) {
+            return Optional.of("it has used up its restarts");
+        } else if (hasCompany(view, vm)) {
+            return Optional.of("other guests have stopped at the same time");
+        }
+        return owner.abilities()
+                .lostShare(vm.spec())
+                .map(share -> "its host does not reach " + share)
+                .or(() -> owner.guest(vm.id())
+                        .map(GuestReport::waitsFor)
+                        .filter(other -> !other.isEmpty())
+                        .map(other -> "it is busy with " + other));
+    }
+
+    private static boolean hasCompany(ClusterView view, VmRecord vm) {
+        Map<VmId, Instant> ailing = view.findings().health().ailingSince();
+        Instant since = ailing.getOrDefault(vm.id(), view.now());
+        List<VmRecord> together = ailing.entrySet().stream()
+                .filter(other -> Duration.between(since, other.getValue()).abs().compareTo(TOGETHER) <= 0)
+                .flatMap(other -> view.vm(other.getKey()).stream())
+                .toList();
+        long neighbours = together.stream()
+                .filter(other -> other.phase().node().equals(vm.phase().node()))
+                .count();
+        return together.size() >= MANY_IN_THE_CLUSTER || neighbours >= MANY_ON_A_HOST;
+    }
+}

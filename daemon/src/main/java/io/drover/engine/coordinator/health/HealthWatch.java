@@ -1,0 +1,182 @@
+package io.drover.engine.coordinator.health;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HealthFindings;
+import io.drover.engine.coordinator.view.HealthFindings.LostShare;
+import io.drover.engine.coordinator.view.HostHealth;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.GuestReport;
+import io.drover.model.HealthLevel;
+import io.drover.model.HealthPolicy;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.Phase;
+import io.drover.model.ProbeStatus;
+import io.drover.model.VmId;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** Follows the views of one coordinator's term, and derives its {@link HealthFindings}. Not thread-safe. */
+public final class HealthWatch {
+    /** The share of a host's processors above which it is overloaded. */
+    public static final double OVERLOADED = 0.85;
+
+    /** The share above which it is avoided, and to which no balance fills it. */
+    public static final double BUSY = 0.75;
+
+    private static final double HALF_IDLE = 0.5;
+
+    private final Blame blame = new Blame();
+    private final Streaks<NodeId> suspected = new Streaks<>();
+    private final Streaks<NodeId> closed = new Streaks<>();
+    private final Streaks<NodeId> overloaded = new Streaks<>();
+    private final Streaks<VmId> ailing = new Streaks<>();
+    private final Streaks<LostShare> lost = new Streaks<>();
+
+    /** Takes in the next view. */
+    public HealthFindings seen(ClusterView view) {
+        List<NodeView> hosts = view.nodes().values().stream()
+                .filter(node -> !node.record().witness()
+                        && NodeStates.isMember(node.record())
+                        && NodeStates.isHeard(node, view.now()))
+                .toList();
+        List<NodeId> heavy = hosts.stream()
+                .filter(host -> load(host) > OVERLOADED)
+                .map(NodeView::id)
+                .toList();
+        HealthFindings found = new HealthFindings(
+                suspicions(hosts, view),
+                Set.of(),
+                Set.of(),
+                Map.of(),
+                ailing.are(ailingGuests(hosts, view), view.now()),
+                lostSince(hosts, view.now()),
+                busy(hosts),
+                overloaded.are(heavy, view.now()));
+        return withBudget(hosts, view, found.withCommon(common(hosts, found)));
+    }
+
+    private Map<NodeId, ProbeStatus> suspicions(List<NodeView> hosts, ClusterView view) {
+        Map<NodeId, String> evidence = new TreeMap<>(blame.seen(view));
+        evidence.putAll(SlowStorage.of(hosts));
+        Map<NodeId, ProbeStatus> suspicions = new HashMap<>();
+        suspected.are(evidence.keySet(), view.now()).forEach((node, since) -> {
+            boolean isDue = HealthPolicy.isOver(view.settings().health().emptyAfter(), since, view.now());
+            suspicions.put(
+                    node,
+                    new ProbeStatus(
+                            "peers",
+                            isDue ? HealthLevel.CRITICAL : HealthLevel.WARNING,
+                            evidence.getOrDefault(node, ""),
+                            since));
+        });
+        return suspicions;
+    }
+
+    /** Such a signal is a fault of the room, the storage or the probe, and the VMs would meet it again. */
+    private static Set<String> common(List<NodeView> hosts, HealthFindings found) {
+        Map<String, Set<NodeId>> showing = new HashMap<>();
+        for (NodeView host : hosts) {
+            for (ProbeStatus signal : HostHealth.signals(host, found)) {
+                if (signal.level().compareTo(HealthLevel.CRITICAL) >= 0) {
+                    showing.computeIfAbsent(signal.name(), unused -> new HashSet<>())
+                            .add(host.id());
+                }
+            }
+        }
+        showing.values().removeIf(nodes -> nodes.size() < 2 || 2 * nodes.size() <= hosts.size());
+        return showing.keySet();
+    }
+
+    /**
+     * Gives the budget to the worst hosts, and then to those that have it. A new coordinator does not know which those
+     * are, but they have the fewest VMs left. A host that an operator has paused is closed anyway, and takes none of it.
+     */
+    private HealthFindings withBudget(List<NodeView> hosts, ClusterView view, HealthFindings found) {
+        Function<NodeView, HealthLevel> level =
+                host -> HostHealth.worst(host, found).map(ProbeStatus::level).orElse(HealthLevel.HEALTHY);
+        List<NodeView> critical = hosts.stream()
+                .filter(host -> level.apply(host).compareTo(HealthLevel.CRITICAL) >= 0)
+                .toList();
+        Set<NodeId> beyond = critical.stream()
+                .filter(host -> host.record().mode() == NodeMode.ACTIVE)
+                .sorted(Comparator.comparing(level)
+                        .reversed()
+                        .thenComparing(host -> !closed.has(host.id()))
+                        .thenComparingInt(host -> view.vms().on(host.id()).size()))
+                .skip(view.settings().health().budget())
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+        List<NodeId> within = critical.stream()
+                .map(NodeView::id)
+                .filter(node -> !beyond.contains(node))
+                .toList();
+        return found.with()
+                .beyondBudget(beyond)
+                .closedSince(closed.are(within, view.now()))
+                .build();
+    }
+
+    private static List<VmId> ailingGuests(List<NodeView> hosts, ClusterView view) {
+        List<VmId> found = new ArrayList<>();
+        for (NodeView host : hosts) {
+            for (GuestReport guest : host.heard().orElseThrow().ailing()) {
+                boolean isOwn = view.vm(guest.vm())
+                        .filter(vm -> vm.phase() instanceof Phase.Placed placed
+                                && placed.owner().equals(host.id()))
+                        .isPresent();
+                if (isOwn) {
+                    found.add(guest.vm());
+                }
+            }
+        }
+        return found;
+    }
+
+    /** Storage that all have lost comes back to one host after another, and the others get their whole wait. */
+    private Map<LostShare, Instant> lostSince(List<NodeView> hosts, Instant now) {
+        Map<LostShare, Instant> since = new LinkedHashMap<>();
+        lostShares(hosts).forEach(loss -> since.put(loss, now));
+        List<LostShare> reachedByOthers = since.keySet().stream()
+                .filter(loss -> hosts.stream()
+                        .anyMatch(host -> host.abilities().reach(loss.share()).isReached()))
+                .toList();
+        since.putAll(lost.are(reachedByOthers, now));
+        return since;
+    }
+
+    private static List<LostShare> lostShares(List<NodeView> hosts) {
+        List<LostShare> found = new ArrayList<>();
+        hosts.forEach(host -> host.abilities().shares().forEach((share, reach) -> {
+            if (reach.isLost()) {
+                found.add(new LostShare(host.id(), share));
+            }
+        }));
+        found.sort(Comparator.comparing(LostShare::node).thenComparing(LostShare::share));
+        return found;
+    }
+
+    private static Set<NodeId> busy(List<NodeView> hosts) {
+        boolean hasChoice =
+                hosts.stream().anyMatch(host -> host.record().mode() == NodeMode.ACTIVE && load(host) < HALF_IDLE);
+        return hosts.stream()
+                .filter(host -> hasChoice && load(host) > BUSY)
+                .map(NodeView::id)
+                .collect(Collectors.toSet());
+    }
+
+    private static double load(NodeView host) {
+        return host.heard().orElseThrow().guestLoad();
+    }
+}

@@ -1,0 +1,44 @@
+package io.drover.model;
+
+import java.time.Duration;
+import java.time.Instant;
+
+/** What the cluster does about hosts and storage that are failing. */
+public record HealthPolicy(
+        @Setting(
+                byDefault = "2",
+                most = "1000",
+                help = "the most hosts that are closed and emptied for their health at a time; others are only avoided")
+        int budget,
+
+        @Setting(
+                byDefault = "0s",
+                help = "how long VMs have to migrate off a critical host before they restart elsewhere; 0: never")
+        Duration restartAfter,
+
+        @Setting(
+                byDefault = "1m",
+                help =
+                        "how long VMs wait for storage that only their host has lost before they restart elsewhere; 0: never")
+        Duration storageWait,
+
+        @Setting(
+                byDefault = "2m",
+                help =
+                        "how long a host is avoided for slow storage, or for failed starts and moves, before it is emptied; 0: never")
+        Duration emptyAfter,
+
+        @Setting(
+                byDefault = "15m",
+                help = "how long a host's processors must be overloaded before a balance relieves it")
+        Duration overloadAfter) {
+
+    public static final SettingTable<HealthPolicy> SETTINGS = new SettingTable<>(HealthPolicy.class, "health.");
+
+    public static final HealthPolicy DEFAULTS = SETTINGS.defaults();
+
+    /** Returns whether one of these waits is over. A wait of zero never is. */
+    public static boolean isOver(Duration wait, Instant since, Instant now) {
+        return !wait.isZero() && Duration.between(since, now).compareTo(wait) >= 0;
+    }
+}

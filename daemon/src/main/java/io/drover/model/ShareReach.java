@@ -1,0 +1,37 @@
+package io.drover.model;
+
+import java.time.Duration;
+
+/**
+ * How a host reaches one of the {@link Shares}.
+ *
+ * @param time the fastest of the last few reads; zero unless it is reached
+ */
+public record ShareReach(State state, Duration time) {
+    public static final ShareReach UNKNOWN = new ShareReach(State.UNKNOWN, Duration.ZERO);
+    public static final ShareReach MISSING = new ShareReach(State.MISSING, Duration.ZERO);
+    public static final ShareReach HUNG = new ShareReach(State.HUNG, Duration.ZERO);
+
+    /** What the host has found. */
+    public enum State {
+        /** It has not been checked yet. */
+        UNKNOWN,
+        REACHED,
+        /** Its disks are not there, or cannot be read. A guest that has them open may not notice. */
+        MISSING,
+        /** It does not answer, to guests either. */
+        HUNG
+    }
+
+    public static ShareReach reachedIn(Duration time) {
+        return new ShareReach(State.REACHED, time);
+    }
+
+    public boolean isReached() {
+        return state == State.REACHED;
+    }
+
+    public boolean isLost() {
+        return state == State.MISSING || state == State.HUNG;
+    }
+}

@@ -1,0 +1,37 @@
+// The last failure as one story: its first sign, the proof, each VM's outage, and the events.
+import { html, nothing } from "./lit-html.js";
+import { duration, sentence, table, time, vmLink, whenLoaded } from "./format.js";
+import { load } from "./live.js";
+import { eventTable } from "./timeline.js";
+
+const OUTAGES_MAX = 200;
+
+const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${event.subject}: ${event.text}</dd>`;
+
+const outageTable = (outages) =>
+  table(
+    "Outages",
+    ["VM", "Stopped", "On", "For", "Back on"],
+    outages
+      .slice(0, OUTAGES_MAX)
+      .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "not back", target]),
+  );
+
+const story = ({ summary, firstSign, proofs, outages, events }, silentNodes) => html`
+  <div class="side">
+    <section class="card" aria-labelledby="summary">
+      <h3 id="summary">${sentence(summary)}</h3>
+      <dl>
+        ${firstSign ? fact("First sign", firstSign) : nothing} ${proofs.map((proof) => fact("Proof", proof))}
+        ${silentNodes.length ? html`<dt>No events of</dt><dd>${silentNodes.join(", ")}</dd>` : nothing}
+      </dl>
+      ${outages.length ? outageTable(outages) : nothing}
+    </section>
+    <section class="card" aria-label="Events">${eventTable(events)}</section>
+  </div>`;
+
+export const incident = () => html`
+  <div class="title"><h2>The last incident</h2></div>
+  ${whenLoaded(load("GetIncident"), (answer) =>
+    answer.incident ? story(answer.incident, answer.silentNodes) : html`<p class="card muted">The events show no failure.</p>`,
+  )}`;

@@ -1,0 +1,83 @@
+package io.drover.api;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.drover.model.NodeId;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.Outage;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+class IncidentsTest {
+    private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
+
+    private final List<Event> events = new ArrayList<>();
+
+    private void at(long second, Severity severity, Topic topic, String subject, String text) {
+        events.add(EventCodec.toProto(new io.drover.model.Event(
+                NOON.plusSeconds(second),
+                new NodeId("hv2"),
+                events.size() + 1,
+                Reason.of(severity, topic, subject, text))));
+    }
+
+    @BeforeEach
+    void aHostDiesAndAnHourLaterAGuestCrashes() {
+        at(-600, Severity.WARNING, Topic.HEALTH, "hv3", "probe disk is warning: 9 % free");
+        at(-300, Severity.WARNING, Topic.HEALTH, "hv1", "probe redfish is warning: Supply 1 says Critical");
+        at(2, Severity.WARNING, Topic.NODE, "hv1", "Up -> Isolated (no report for 2 s; its VMs are left alone)");
+        at(3, Severity.WARNING, Topic.FENCING, "hv1", "is suspected and being fenced: it is silent");
+        at(14, Severity.WARNING, Topic.FENCING, "hv1", "is fenced: incarnation 1 runs no VMs: its lease has ended");
+        at(14, Severity.WARNING, Topic.VM, "db", "has no owner: hv1 is down");
+        at(14, Severity.WARNING, Topic.VM, "web", "has no owner: hv1 is down");
+        at(16, Severity.INFO, Topic.VM, "db", "starts on hv2");
+        at(3600, Severity.WARNING, Topic.VM, "db", "was found not running: its system has crashed");
+        at(3601, Severity.INFO, Topic.VM, "db", "starts on hv2");
+    }
+
+    private Incident until(Instant end) {
+        return Incidents.tell(
+                Incidents.last(events, Instant.MIN, end).orElseThrow(), events, List.of("node hv1 is down"));
+    }
+
+    @Test
+    void theLastFailureIsToldAlone() {
+        assertThat(until(Instant.MAX).getSummary())
+                .isEqualTo("db was found not running: its system has crashed; 1 VM stopped");
+    }
+
+    @Test
+    void aLostHostHasItsFirstSignItsProofAndOutagesFromItsLastReport() {
+        Incident incident = until(NOON.plusSeconds(60));
+
+        assertThat(incident.getSummary()).isEqualTo("the cluster lost hv1; 2 VMs stopped, 1 not back yet");
+        assertThat(incident.getFirstSign().getText()).contains("Supply 1");
+        assertThat(incident.getProofsList())
+                .singleElement()
+                .extracting(Event::getText)
+                .asString()
+                .endsWith("its lease has ended");
+        assertThat(incident.getOutagesList())
+                .extracting(
+                        Outage::getVm,
+                        Outage::getSource,
+                        Outage::getTarget,
+                        outage -> outage.getLength().getSeconds())
+                .containsExactly(tuple("db", "hv1", "hv2", 16L), tuple("web", "hv1", "", 0L));
+        assertThat(incident.getToDoList()).containsExactly("node hv1 is down");
+    }
+
+    @Test
+    void aQuietPeriodHasNone() {
+        assertThat(Incidents.last(events, NOON.plusSeconds(600), NOON.plusSeconds(1200)))
+                .isEmpty();
+    }
+}

@@ -1,0 +1,110 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.ReadySign;
+import io.drover.model.Vitals;
+import io.drover.model.VmFailure;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class AilingGuestsTest extends NodeCoreFixture {
+    private void isFound(GuestState state, Vitals vitals) {
+        world.guests.put(VM, state);
+        world.vitals = vitals;
+        world.pass(Duration.ofSeconds(2));
+    }
+
+    private void orderReset() {
+        world.give(new NodeEvent.ToBeReset(List.of(VM)));
+        world.pass(Duration.ofSeconds(2));
+    }
+
+    @Test
+    void aResetCountsAsAFailureAndTheGuestStartsAgain() {
+        isRunningHere();
+        isFound(GuestState.RUNNING, Vitals.SILENT);
+        orderReset();
+
+        assertThat(record().failures())
+                .extracting(VmFailure::reason)
+                .containsExactly("was found not running: it was silent, and has been reset");
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aGuestThatAnswersAgainIsNotResetThenOrLater() {
+        isRunningHere();
+        isFound(GuestState.RUNNING, Vitals.BEATING);
+        orderReset();
+        isFound(GuestState.RUNNING, Vitals.SILENT);
+
+        assertThat(record().failures()).isEmpty();
+    }
+
+    @Test
+    void aGuestThatWasStoppedForItsDisksGoesOnButNotOneThatAPersonHasPaused() {
+        isRunningHere();
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        isFound(GuestState.PAUSED, Vitals.UNKNOWN);
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+
+        isFound(GuestState.PAUSED, Vitals.STALLED);
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(record().failures()).isEmpty();
+    }
+
+    @Test
+    void aStalledGuestDoesNotGoOnFromOldMemory() {
+        isRunningHere();
+        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.failing.put(GuestControl.RESTORE, 1);
+        isFound(GuestState.PAUSED, Vitals.STALLED);
+        world.failing.clear();
+        world.outdated.add(VM);
+        world.change(record().stopped(NodeWorld.OTHER).assignedTo(NodeWorld.SELF));
+        world.settle();
+        world.pass(Duration.ofSeconds(40));
+
+        assertThat(world.story).anyMatch(line -> line.endsWith("stopped " + VM));
+    }
+
+    private void startsWith(String readyWhen) {
+        world.started();
+        VmRecord vm = world.added(VM);
+        world.change(
+                vm.withSpec(vm.spec().withReadyWhen(new ReadySign(readyWhen))).assignedTo(NodeWorld.SELF));
+        world.pass(Duration.ofMinutes(1));
+        assertThat(world.core.isWarmingUp(VM)).isTrue();
+    }
+
+    @Test
+    void aGuestIsReadyWithItsFirstHeartbeat() {
+        startsWith("heartbeat");
+        isFound(GuestState.RUNNING, Vitals.BEATING);
+
+        assertThat(world.core.isWarmingUp(VM)).isFalse();
+    }
+
+    @Test
+    void aGuestIsReadyOnceItsPortIsOpen() {
+        startsWith("db:1433");
+        isFound(GuestState.RUNNING, Vitals.BEATING);
+        assertThat(world.core.awaitedPorts()).containsOnlyKeys(VM);
+
+        world.give(new NodeEvent.Ready(VM));
+        assertThat(world.core.isWarmingUp(VM)).isFalse();
+    }
+
+    @Test
+    void aSignThatNeverComesHoldsNobodyBackForEver() {
+        startsWith("heartbeat");
+        world.pass(ReadySign.PATIENCE);
+
+        assertThat(world.core.isWarmingUp(VM)).isFalse();
+    }
+}

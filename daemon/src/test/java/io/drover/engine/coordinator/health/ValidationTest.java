@@ -1,0 +1,63 @@
+package io.drover.engine.coordinator.health;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ValidationTest extends HealthFixture {
+    private Validation.Outlook failover(String vm) {
+        return Validation.of(cluster.view()).failovers().get(new VmId(vm));
+    }
+
+    private Validation.Outlook drain(String node) {
+        return Validation.of(cluster.view()).drains().get(new NodeId(node));
+    }
+
+    @Test
+    void aSafeVmGoesWhereItWasSaidTo() {
+        String target = failover("a").target().orElseThrow().value();
+        cluster.host("hv1").powerOff();
+
+        assertThat(cluster.ticks(30).nodeOf("a")).isEqualTo(target);
+    }
+
+    @Test
+    void aSwitchThatTheOtherHostsLoseIsAProblemBeforeTheHostDies() {
+        cluster.running(Specs.networks(onShare("web"), "dmz"), "hv1");
+        List.of("hv1", "hv2").forEach(host -> cluster.host(host).networks("lan", "dmz"));
+        cluster.ticks(1);
+        assertThat(failover("web").target()).contains(new NodeId("hv2"));
+        assertThat(problems()).isEmpty();
+
+        cluster.host("hv2").networks("lan");
+        cluster.ticks(1);
+        assertThat(faults()).containsExactly("vm_unsafe/web");
+        assertThat(failover("web").why()).contains("dmz");
+        assertThat(drain("hv1").why()).startsWith("web would stay");
+        assertThat(drain("hv2").isPossible()).isTrue();
+    }
+
+    @Test
+    void whatAnOperatorHasChosenIsToldButIsNoProblem() {
+        cluster.running(Specs.onlyOn(onShare("bound"), "hv1"), "hv1").ticks(1);
+
+        assertThat(failover("bound").isPossible()).isFalse();
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void noVmIsSafeOnAHostThatTheQuorumNeeds() {
+        ClusterModel small = ClusterModel.of(3).running("a", "hv1", 4).ticks(2);
+        small.host("hv3").powerOff();
+        small.ticks(30);
+
+        assertThat(Validation.of(small.view()).failovers().get(new VmId("a")).why())
+                .isEqualTo("no quorum would be left without hv1");
+    }
+}

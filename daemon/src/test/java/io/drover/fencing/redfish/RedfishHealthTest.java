@@ -1,0 +1,149 @@
+package io.drover.fencing.redfish;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.config.FencingConfig;
+import io.drover.model.text.Words;
+import io.drover.tls.SelfSigned;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** With {@code -Ddrover.redfish=FOLDER}, the last test walks DMTF's mock-up public-rackmount1 in that folder. */
+@Tag("integration")
+class RedfishHealthTest {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final String ROOT = "/redfish/v1/";
+
+    @TempDir
+    static Path folder;
+
+    private static SelfSigned certificate;
+
+    private FakeRedfish service;
+
+    @BeforeAll
+    static void makeKeys() throws IOException, GeneralSecurityException {
+        certificate = SelfSigned.of(folder, "ip:127.0.0.1");
+        Files.writeString(
+                Files.createFile(
+                        folder.resolve("password"),
+                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
+                FakeRedfish.PASSWORD);
+    }
+
+    @BeforeEach
+    void start() throws IOException, GeneralSecurityException {
+        service = new FakeRedfish(certificate.having(Optional.empty()));
+        serve(
+                "Systems/1",
+                "{'Name': 'Server', 'SerialNumber': 'S1', 'Memory': @Memory, 'Storage': @Gone, 'Links': {'Chassis': [@Chassis]}}");
+        serve("Memory", "{'Members': [@Dimm]}");
+        serve("Dimm", "{'Name': 'DIMM', 'Id': 'A2'}");
+        serve(
+                "Chassis",
+                "{'Name': 'Chassis', 'Thermal': @Thermal, 'PowerSubsystem': @Power, 'Links': {'Back': @Chassis}}");
+        serve("Thermal", "{'Temperatures': [{'Name': 'Intake', 'Status': {'Health': 'OK'}}]}");
+        serve("Power", "{'PowerSupplies': @Supplies}");
+        serve("Supplies", "{'Members': [@Supply, @Supplies]}");
+        serve("Supply", "{'Name': 'Supply 1', 'Id': '1'}");
+    }
+
+    @AfterEach
+    void stop() {
+        service.close();
+    }
+
+    private void serve(String path, String json) throws IOException {
+        String linked = json.replaceAll("@(\\w+)", "{'@odata.id': '" + ROOT + "$1'}");
+        service.resources.put(ROOT + path, (ObjectNode) JSON.readTree(linked.replace('\'', '"')));
+    }
+
+    private void set(String path, String key, String value) {
+        service.resources.get(ROOT + path).withObjectProperty("Status").put(key, value);
+    }
+
+    private List<String> findings(String system, String serial) {
+        RedfishClients clients = new RedfishClients(service, certificate, () -> folder.resolve("password"));
+        try (RedfishDevice device = (RedfishDevice)
+                clients.at(ROOT + system, new FencingConfig.Identity(Optional.empty(), Optional.of(serial)))) {
+            return device.health().stream()
+                    .map(finding -> Words.of(finding.level()) + ": " + finding.text())
+                    .toList();
+        }
+    }
+
+    @Test
+    void aSoundServerHasNoFindingDespiteADeadLinkAndACircle() {
+        assertThat(findings("Systems/1", "S1")).isEmpty();
+        assertThat(service.sessions).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            Dimm      | Health       | Critical | critical: DIMM A2 says Critical
+            Dimm      | Health       | Warning  | warning: DIMM A2 says Warning
+            Supply    | Health       | Critical | warning: Supply 1 says Critical
+            Systems/1 | HealthRollup | Critical | warning: Server says Critical
+            """)
+    void onlyAPartThatHasNoSpareIsCritical(String path, String key, String health, String expected) {
+        set(path, key, health);
+
+        assertThat(findings("Systems/1", "S1")).containsExactly(expected);
+    }
+
+    @Test
+    void anEmptySlotSaysNothing() {
+        set("Dimm", "Health", "Critical");
+        set("Dimm", "State", "Absent");
+
+        assertThat(findings("Systems/1", "S1")).isEmpty();
+    }
+
+    @Test
+    void anotherServersHealthIsNotTaken() {
+        assertThatThrownBy(() -> findings("Systems/1", "S2")).hasMessageContaining("not the enrolled system");
+    }
+
+    @Test
+    @EnabledIfSystemProperty(named = "drover.redfish", matches = ".+")
+    void theMockUpOfDmtfAsItIsAndWithOtherFaults() throws IOException {
+        Path mockUp = Path.of(System.getProperty("drover.redfish"));
+        try (Stream<Path> files = Files.walk(mockUp)) {
+            for (Path file : files.filter(each -> each.endsWith("index.json")).toList()) {
+                service.resources.put(
+                        ROOT + mockUp.relativize(file.getParent()), (ObjectNode) JSON.readTree(file.toFile()));
+            }
+        }
+        String system = "Systems/437XR1138R2";
+        assertThat(findings(system, "437XR1138R2"))
+                .satisfiesExactly(
+                        disk -> assertThat(disk).isEqualTo("warning: SATA Bay 2 says Warning"),
+                        supply -> assertThat(supply).startsWith("warning: Power Supply Bay 1"));
+
+        set(system + "/Memory/DIMM2", "Health", "Critical");
+        set(system + "/Processors/CPU1", "Health", "Critical");
+        set("Chassis/1U/ThermalSubsystem/Fans/Bay1", "Health", "Critical");
+        assertThat(findings(system, "437XR1138R2"))
+                .hasSize(5)
+                .filteredOn(text -> text.startsWith("critical"))
+                .hasSize(2);
+    }
+}
