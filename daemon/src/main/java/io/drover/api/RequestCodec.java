@@ -12,6 +12,7 @@ import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
 import io.drover.model.Immovable;
+import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -67,7 +68,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -301,12 +301,10 @@ public final class RequestCodec {
             throw new IllegalArgumentException(
                     "rule: '" + rule.name() + "' (expected: 1 to 63 letters, digits, '.', '_' or '-')");
         }
-        String kind = rule.kind().name().toLowerCase(Locale.ROOT);
         return new Request.Configure(
                 context(message.getContext()),
                 settings -> settings.withRules(replaced(settings.rules(), rule)),
-                "rule " + rule.name() + ": " + kind + " " + rule.vms() + rule.scopeText()
-                        + (rule.enforced() ? ", enforced" : ""));
+                "rule " + rule.name() + ": " + rule.text());
     }
 
     private static List<AffinityRule> replaced(List<AffinityRule> rules, AffinityRule rule) {
@@ -390,10 +388,21 @@ public final class RequestCodec {
 
     static Request.Context context(RequestContext message) {
         return new Request.Context(
-                actor(Printable.line(message.getActor())),
-                Printable.line(message.getReason()),
+                actor(Printable.line(limited("actor", message.getActor()))),
+                Printable.line(limited("reason", message.getReason())),
                 message.getDryRun(),
-                message.getRequestId());
+                limited("request ID", message.getRequestId()));
+    }
+
+    private static String limited(String what, String text) {
+        if (text.length() > Limits.TEXT) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.USAGE,
+                    "the request is not accepted",
+                    what + ": " + text.length() + " characters (expected: at most " + Limits.TEXT + ")",
+                    "shorten it"));
+        }
+        return text;
     }
 
     /** Events, and coordinators before version 0.3, know the cluster's own acts by its name. No caller may have it. */

@@ -1,5 +1,7 @@
 package io.drover.cli;
 
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Format;
@@ -20,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -42,6 +45,7 @@ public final class Drover {
     private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
 
     private final Surroundings surroundings;
+    private @Nullable ArrayNode list;
 
     @Option(
             names = "--agents",
@@ -139,7 +143,19 @@ public final class Drover {
 
     /** Returns a printer for standard output. */
     Printer printer() {
-        return new Printer(surroundings.out(), format, colours());
+        return new Printer(surroundings.out(), format, colours(), list);
+    }
+
+    /** Runs work that prints several answers. Programs get them as one list, also if the work fails half-way. */
+    ExitCode printingOneList(Supplier<ExitCode> work) {
+        ArrayNode answers = JsonNodeFactory.instance.arrayNode();
+        list = answers;
+        try {
+            return work.get();
+        } finally {
+            list = null;
+            printer().print(() -> answers, List::of);
+        }
     }
 
     /** Returns a client for the agents named by the options, the environment or a file. */

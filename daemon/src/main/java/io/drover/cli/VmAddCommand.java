@@ -27,7 +27,7 @@ import picocli.CommandLine.Parameters;
             "Exit code with several VMs: 3 if one was refused. What --all leaves out is no refusal."
         })
 final class VmAddCommand extends WriteCommand {
-    @Parameters(paramLabel = "VM", arity = "0..*", description = "Names of the VMs.")
+    @Parameters(paramLabel = "VM", arity = "0..*", description = "Names of the VMs. Default: the file's key 'name'.")
     private List<String> names = List.of();
 
     @Option(
@@ -40,19 +40,20 @@ final class VmAddCommand extends WriteCommand {
 
     @Override
     ExitCode run(ClusterClient client) {
-        if (all != names.isEmpty()) {
+        AddVmRequest request = options.request(client, program()::warn);
+        List<String> meant = names.isEmpty() ? options.namesInFile() : names;
+        if (all != meant.isEmpty()) {
             throw CommandException.of(
                     ExitCode.USAGE,
                     all ? "--all takes no names" : "no VM is named",
                     "",
                     "give either names or --all; see what the hosts have: drover vm discover");
         }
-        AddVmRequest request = options.request(client, program()::warn);
-        if (names.size() == 1) {
-            return addOne(client, VmBatch.named(request, names.get(0)));
+        if (meant.size() == 1) {
+            return addOne(client, VmBatch.named(request, meant.get(0)));
         }
         VmBatch batch = new VmBatch(this, client, request);
-        return all ? batch.addAll() : batch.add(names);
+        return all ? batch.addAll() : batch.add(meant);
     }
 
     private ExitCode addOne(ClusterClient client, AddVmRequest request) {

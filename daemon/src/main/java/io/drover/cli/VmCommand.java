@@ -80,9 +80,9 @@ final class VmCommand {
 
     /** {@code drover vm remove}. */
     @Command(name = "remove", description = "Removes a VM from the cluster. The guest itself is left as it is.")
-    static final class Remove extends WriteCommand.OfVm {
+    static final class Remove extends VmsCommand {
         @Override
-        ExitCode run(ClusterClient client) {
+        ExitCode run(ClusterClient client, String name) {
             return carryOutAtOnce(
                     client,
                     "remove VM " + name + " from the cluster; the guest itself is left as it is",
@@ -96,12 +96,12 @@ final class VmCommand {
 
     /** {@code drover vm start}. */
     @Command(name = "start", description = "Starts a VM.")
-    static final class Start extends WriteCommand.OfVm {
+    static final class Start extends VmsCommand {
         @Option(names = "--wait", description = "Show progress until the VM runs.")
         private boolean wait;
 
         @Override
-        ExitCode run(ClusterClient client) {
+        ExitCode run(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
                     "start VM " + name,
@@ -115,7 +115,7 @@ final class VmCommand {
 
     /** {@code drover vm stop}. */
     @Command(name = "stop", description = "Shuts a VM down, or turns it off.")
-    static final class Stop extends WriteCommand.OfVm {
+    static final class Stop extends VmsCommand {
         @Option(names = "--off", description = "Turn it off at once instead of asking the guest to shut down.")
         private boolean off;
 
@@ -123,7 +123,7 @@ final class VmCommand {
         private boolean wait;
 
         @Override
-        ExitCode run(ClusterClient client) {
+        ExitCode run(ClusterClient client, String name) {
             String title = off ? "turn VM " + name + " off at once" : "ask the guest of VM " + name + " to shut down";
             return carryOutOperation(
                     client,
@@ -146,7 +146,7 @@ final class VmCommand {
                 "With --with-storage or --disk its files move: with it, or alone if no --to is given.",
                 "With --dry-run the hosts are asked what stands in the way of a live move; nothing is" + " moved."
             })
-    static final class Migrate extends WriteCommand.OfVm {
+    static final class Migrate extends VmsCommand {
         @Option(names = "--to", paramLabel = "NODE", description = "The target. Default: wherever it fits best.")
         private String target = "";
 
@@ -187,7 +187,7 @@ final class VmCommand {
         private boolean wait;
 
         @Override
-        ExitCode run(ClusterClient client) {
+        ExitCode run(ClusterClient client, String name) {
             if (otherwise != MoveKind.MOVE_KIND_UNSPECIFIED && type != Choices.AUTO) {
                 throw CommandException.of(
                         ExitCode.USAGE,
@@ -215,9 +215,9 @@ final class VmCommand {
 
     /** {@code drover vm cancel}. */
     @Command(name = "cancel", description = "Cancels the move of a VM that is under way; the VM stays where it is.")
-    static final class Cancel extends WriteCommand.OfVm {
+    static final class Cancel extends VmsCommand {
         @Override
-        ExitCode run(ClusterClient client) {
+        ExitCode run(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
                     "cancel the move of VM " + name,

@@ -20,7 +20,6 @@ import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.VmSpec;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -160,6 +159,13 @@ final class VmOptions {
     /** The settings that are given, as text by name. */
     private final Map<String, String> settings = new LinkedHashMap<>();
 
+    private List<String> namesInFile = List.of();
+
+    /** Returns the names that the file gives, once the {@link #request} has been made. */
+    List<String> namesInFile() {
+        return namesInFile;
+    }
+
     /** Returns the request for these options, without a name. */
     AddVmRequest request(ClusterClient client, Consumer<String> warnings) {
         VmSpec spec = specification();
@@ -210,6 +216,7 @@ final class VmOptions {
         bootImage = or(bootImage, root, "boot-image");
         hypervisorId = or(hypervisorId, root, "hypervisor-id");
         node = or(node, root, "node");
+        namesInFile = root.oneOrMore("name", ValueKind.TEXT);
         Optional<DesiredState> desired =
                 root.optional("state", ValueKind.oneOf("running", "off")).map(new Choices.State()::convert);
         state = state != null ? state : desired.orElse(null);
@@ -265,8 +272,8 @@ final class VmOptions {
     }
 
     private VmSpec specification() {
-        Map<String, Object> values = new HashMap<>();
-        SETTINGS.all().forEach(setting -> setting.byDefault().ifPresent(value -> values.put(setting.name(), value)));
+        SettingFields fields = new SettingFields(SETTINGS, VmSpec.getDescriptor());
+        Map<String, Object> values = fields.defaults();
         // Unless it is given, the cluster chooses the most that the VM can have.
         values.remove("care");
         try {
@@ -278,8 +285,7 @@ final class VmOptions {
         } catch (IllegalArgumentException e) {
             throw CommandException.of(ExitCode.USAGE, String.valueOf(e.getMessage()), "", "see: drover vm add --help");
         }
-        return new SettingFields(SETTINGS, VmSpec.getDescriptor())
-                .write(values, VmSpec.newBuilder())
+        return fields.write(values, VmSpec.newBuilder())
                 .addAllDisks(disks)
                 .addAllNetworks(networks)
                 .setBootImage(bootImage)

@@ -33,12 +33,6 @@ abstract class WriteCommand extends BaseCommand.Client {
     @Option(names = "--dry-run", description = "Show what would be done and what stands in the way; change nothing.")
     private boolean dryRun;
 
-    /** A command that acts on a VM. */
-    abstract static class OfVm extends WriteCommand {
-        @Parameters(paramLabel = "VM", description = "Name of the VM.")
-        String name = "";
-    }
-
     /** A command that acts on a node. */
     abstract static class OfNode extends WriteCommand {
         @Parameters(paramLabel = "NODE", description = "Name of the node.")

@@ -1,8 +1,10 @@
 package io.drover.model;
 
+import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * A rule that keeps VMs together or apart.
@@ -42,6 +44,12 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
 
     public AffinityRule withVms(List<VmId> others) {
         return new AffinityRule(name, kind, others, enforced, scope);
+    }
+
+    /** Describes what it asks for, such as "separate dc1, dc2 by rack, enforced". */
+    public String text() {
+        return Words.of(kind) + " " + vms.stream().map(VmId::value).collect(Collectors.joining(", ")) + scopeText()
+                + (enforced ? ", enforced" : "");
     }
 
     /** Returns the scope for a message, such as " by rack"; empty for hosts. */

@@ -20,5 +20,8 @@ public final class Limits {
     /** Host failures for which room can be kept. */
     public static final int SPARE_HOSTS = 4;
 
+    /** Characters in the reason for a request, which records and events keep. */
+    public static final int TEXT = 2_000;
+
     private Limits() {}
 }

@@ -49,7 +49,7 @@ final class ApiCalls {
         if (body.length > REQUEST_BYTES_MAX) {
             return refusal(413, ProblemKind.PROBLEM_KIND_USAGE, "it has more than 1 MiB");
         }
-        Message.Builder request = method.emptyRequest().toBuilder();
+        Message.Builder request = method.requestWithDefaults();
         try {
             JsonMessages.merge(body, request);
         } catch (IllegalArgumentException e) {

@@ -2,11 +2,15 @@ package io.drover.api.http;
 
 import com.google.protobuf.Message;
 import io.drover.api.access.MethodRoles;
+import io.drover.platform.messages.SettingFields;
+import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.VmSpec;
 import io.drover.tls.AccessRole;
 import io.grpc.MethodDescriptor;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -39,6 +43,19 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
 
     Message emptyRequest() {
         return empty(grpc.getRequestMarshaller());
+    }
+
+    /** Returns a request with the defaults of the command. Unlike gRPC, JSON shows that a 0 or a false was left out. */
+    Message.Builder requestWithDefaults() {
+        Message.Builder request = emptyRequest().toBuilder();
+        if (request instanceof AddVmRequest.Builder add) {
+            SettingFields fields = new SettingFields(io.drover.model.VmSpec.SETTINGS, VmSpec.getDescriptor());
+            Map<String, Object> values = fields.defaults();
+            // Unless it is given, the cluster chooses the most that the VM can have.
+            values.remove("care");
+            fields.write(values, add.getSpecBuilder());
+        }
+        return request;
     }
 
     Message emptyAnswer() {

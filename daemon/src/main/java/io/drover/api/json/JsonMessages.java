@@ -38,7 +38,7 @@ public final class JsonMessages {
     }
 
     /**
-     * Fills a builder. Blank text is an empty message.
+     * Fills a builder. What the text leaves out stays as the builder has it.
      *
      * @throws IllegalArgumentException if the text does not fit the message; it names the field and what is expected
      */
@@ -109,7 +109,12 @@ public final class JsonMessages {
             case STRING -> text(path);
             case BYTE_STRING -> ByteString.copyFrom(parser.getBinaryValue());
             case ENUM -> word(field.getEnumType(), path);
-            case MESSAGE -> message(owner.newBuilderForField(field), path);
+            case MESSAGE ->
+                message(
+                        field.isRepeated()
+                                ? owner.newBuilderForField(field)
+                                : ((Message) owner.getField(field)).toBuilder(),
+                        path);
         };
     }
 

@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
@@ -24,9 +25,16 @@ public final class Printer {
     private final PrintStream out;
     private final Format format;
     private final boolean colours;
+    private final @Nullable ArrayNode list;
     private @Nullable YAMLMapper yaml;
 
     public Printer(PrintStream out, Format format, boolean colours) {
+        this(out, format, colours, null);
+    }
+
+    /** Creates a printer that adds the answers for programs to a list, if one is given, instead of printing them. */
+    public Printer(PrintStream out, Format format, boolean colours, @Nullable ArrayNode list) {
+        this.list = list;
         this.out = out;
         this.format = format;
         this.colours = colours;
@@ -44,6 +52,10 @@ public final class Printer {
 
     /** Prints one whole answer: the lines for people, or the tree for programs. */
     public void print(Supplier<JsonNode> tree, Supplier<List<String>> lines) {
+        if (list != null && !forPeople()) {
+            list.add(tree.get());
+            return;
+        }
         switch (format) {
             case TABLE -> lines.get().forEach(line -> out.println(harmless(line, colours)));
             case JSON -> printJson(ProtoJson.pretty(tree.get()));

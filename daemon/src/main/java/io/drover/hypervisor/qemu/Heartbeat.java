@@ -17,8 +17,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Pings a guest's agent, one step with each poll, and never blocks. A guest is silent if its agent has answered since
- * the boot, still has its port open, and then misses three pings while its disks are idle. Thread-safe.
+ * Pings a guest's agent, one step with each poll, and never blocks. A guest is silent if its agent has answered this
+ * process, still has its port open, and then misses three pings while its disks are idle. Thread-safe.
  */
 final class Heartbeat {
     private static final Logger LOG = LoggerFactory.getLogger(Heartbeat.class);

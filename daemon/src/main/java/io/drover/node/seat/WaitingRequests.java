@@ -98,7 +98,7 @@ final class WaitingRequests {
         if (verdict instanceof Verdict.Refused refused) {
             waiting.answer().completeExceptionally(new ProblemException(refused.problem()));
         } else if (verdict instanceof Verdict.Planned planned) {
-            waiting.answer().complete(new AcceptedRequest(Optional.empty(), planned.plan(), List.of()));
+            waiting.answer().complete(new AcceptedRequest(Optional.empty(), planned.plan(), planned.effects()));
         } else if (verdict instanceof Verdict.Accepted accepted) {
             if (!accepted.proposal().puts().isEmpty()) {
                 return Optional.of(accepted);
@@ -139,9 +139,6 @@ final class WaitingRequests {
     }
 
     private static AcceptedRequest answerOf(Verdict.Accepted accepted) {
-        List<String> effects = accepted.proposal().reasons().stream()
-                .map(reason -> reason.subject() + " " + reason.text())
-                .toList();
-        return new AcceptedRequest(accepted.operation(), accepted.plan(), effects);
+        return new AcceptedRequest(accepted.operation(), accepted.plan(), accepted.effects());
     }
 }

@@ -10,6 +10,7 @@ import io.drover.model.SettingDefinition;
 import io.drover.model.SettingTable;
 import io.drover.model.VmId;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,13 @@ public final class SettingFields {
                                 .findFirst()
                                 .orElseThrow(() ->
                                         new IllegalStateException(message.getName() + " has no field for " + name))));
+    }
+
+    /** Returns the default of each setting that has one, by name, in a map that may be changed. */
+    public Map<String, Object> defaults() {
+        Map<String, Object> values = new HashMap<>();
+        fields.keySet().forEach(setting -> setting.byDefault().ifPresent(value -> values.put(setting.name(), value)));
+        return values;
     }
 
     /** Writes the values, by name, and returns the builder. */

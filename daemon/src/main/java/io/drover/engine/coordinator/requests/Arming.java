@@ -75,9 +75,6 @@ public final class Arming {
 
     private static Verdict changed(
             ClusterView view, Request.Context context, FailoverPolicy next, Severity severity, String text) {
-        if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         ClusterSettings settings = view.settings().withFailover(next);
         return new Verdict.Accepted(
                 new Proposal(

@@ -11,8 +11,17 @@ import java.util.Optional;
 public final class Intake {
     private Intake() {}
 
-    /** Answers one request. */
+    /** Answers one request. A dry run that is decided like the real request tells the same effects. */
     public static Verdict answer(ClusterView view, Request request) {
+        Verdict verdict = decide(view, request);
+        return request.context().dryRun()
+                        && verdict instanceof Verdict.Accepted accepted
+                        && !accepted.proposal().puts().isEmpty()
+                ? new Verdict.Planned(accepted.plan(), accepted.effects())
+                : verdict;
+    }
+
+    private static Verdict decide(ClusterView view, Request request) {
         Optional<Operation> same = repeated(view, request);
         if (same.isPresent()) {
             return new Verdict.Accepted(

@@ -38,9 +38,6 @@ final class MembershipRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         Reason reason = Reason.of(
                         Severity.INFO,
                         Topic.NODE,

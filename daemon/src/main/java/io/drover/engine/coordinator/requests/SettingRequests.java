@@ -22,6 +22,7 @@ import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -78,9 +79,6 @@ final class SettingRequests {
                     "ask again when all nodes are up or proved down, or set a longer lease",
                     "drover status");
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         if (next.equals(view.settings())) {
             return new Verdict.Accepted(
                     new Proposal(Optional.empty(), List.of(), List.of()), Optional.empty(), Plan.EMPTY);
@@ -89,7 +87,7 @@ final class SettingRequests {
                         Severity.INFO,
                         Topic.OPERATION,
                         Reason.CLUSTER,
-                        "settings: " + request.what() + Verdicts.because(request.context()))
+                        "settings: " + request.what() + replaced(view, next) + Verdicts.because(request.context()))
                 .by(request.context().actor());
         List<Reason> reasons =
                 Stream.concat(Stream.of(reason), misspelled(view, named)).toList();
@@ -97,6 +95,15 @@ final class SettingRequests {
                 new Proposal(Optional.empty(), List.of(new Proposal.Put.Settings(next)), reasons),
                 Optional.empty(),
                 Plan.EMPTY);
+    }
+
+    private static String replaced(ClusterView view, ClusterSettings next) {
+        return next.rules().stream()
+                .filter(rule -> isNew(view, rule))
+                .flatMap(rule -> view.settings().rules().stream()
+                        .filter(old -> old.name().equals(rule.name())))
+                .map(old -> ", in place of: " + old.text())
+                .collect(Collectors.joining());
     }
 
     private static boolean isNew(ClusterView view, AffinityRule rule) {

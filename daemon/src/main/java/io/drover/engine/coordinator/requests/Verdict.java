@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.OperationId;
 import io.drover.model.Problem;
+import java.util.List;
 import java.util.Optional;
 
 /** The answer to a {@link Request}. */
@@ -15,10 +16,25 @@ public sealed interface Verdict {
      * @param operation the resulting operation, if any
      * @param plan what the request will do
      */
-    record Accepted(Proposal proposal, Optional<OperationId> operation, Plan plan) implements Verdict {}
+    record Accepted(Proposal proposal, Optional<OperationId> operation, Plan plan) implements Verdict {
+        /** Returns the changes, in sentences. */
+        public List<String> effects() {
+            return proposal.reasons().stream()
+                    .map(reason -> reason.subject() + " " + reason.text())
+                    .toList();
+        }
+    }
 
-    /** The plan from a dry run. Nothing changes. */
-    record Planned(Plan plan) implements Verdict {}
+    /**
+     * The answer to a dry run. Nothing changes.
+     *
+     * @param effects what would change besides the plan, in sentences
+     */
+    record Planned(Plan plan, List<String> effects) implements Verdict {
+        public Planned(Plan plan) {
+            this(plan, List.of());
+        }
+    }
 
     /** The request is refused. Nothing changes. */
     record Refused(Problem problem) implements Verdict {}

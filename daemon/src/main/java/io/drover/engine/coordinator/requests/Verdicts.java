@@ -112,9 +112,6 @@ final class Verdicts {
 
     /** Returns the verdict for a request that updates one node record. */
     static Verdict put(ClusterView view, Request.Context context, NodeRecord next, Reason reason) {
-        if (context.dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         Round round = new Round(view);
         round.put(next, reason.by(context.actor()));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);

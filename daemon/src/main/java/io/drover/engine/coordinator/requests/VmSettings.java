@@ -48,9 +48,6 @@ final class VmSettings {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         if (next.equals(vm.spec())) {
             return new Verdict.Accepted(
                     new Proposal(Optional.empty(), List.of(), List.of()), Optional.empty(), Plan.EMPTY);

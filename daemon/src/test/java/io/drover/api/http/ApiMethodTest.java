@@ -1,0 +1,39 @@
+package io.drover.api.http;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.Message;
+import io.drover.api.json.JsonMessages;
+import io.drover.coordination.codec.VmCodec;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.proto.v1.AddVmRequest;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.api.Test;
+
+class ApiMethodTest {
+    private static VmSpec added(String spec) {
+        ApiMethod add = ApiMethod.all().stream()
+                .filter(method -> method.name().equals("AddVm"))
+                .findFirst()
+                .orElseThrow();
+        Message.Builder request = add.requestWithDefaults();
+        JsonMessages.merge(("{\"spec\": " + spec + "}").getBytes(StandardCharsets.UTF_8), request);
+        return VmCodec.fromProto(((AddVmRequest) request.build()).getSpec());
+    }
+
+    @Test
+    void whatAddVmLeavesOutIsAsInTheCommand() {
+        assertThat(added("{\"name\": \"web\", \"memory\": 1073741824}"))
+                .isEqualTo(VmSpec.of(new VmId("web"), 1L << 30));
+    }
+
+    @Test
+    void aZeroOrAFalseThatIsGivenCounts() {
+        VmSpec spec =
+                added("{\"name\": \"web\", \"memory\": 1073741824, \"maxRestarts\": 0, \"liveMigratable\": false}");
+
+        assertThat(spec.maxRestarts()).isZero();
+        assertThat(spec.liveMigratable()).isFalse();
+    }
+}
