@@ -52,11 +52,9 @@ final class HardwareRecords {
             new Sign("Ntfs", List.of(55), 1, HealthLevel.WARNING, "a damaged file system"));
 
     private final HostCalls calls;
-    private final Instant now;
 
-    HardwareRecords(HostCalls calls, Instant now) {
+    HardwareRecords(HostCalls calls) {
         this.calls = calls;
-        this.now = now;
     }
 
     List<HostFinding> hardware() {
@@ -80,6 +78,17 @@ final class HardwareRecords {
         return findings;
     }
 
+    /** Events are dated by the host's clock, which need not be the agent's. */
+    private Instant hostTime() {
+        return calls
+                .list("the time of the host", CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_OperatingSystem")))
+                .stream()
+                .flatMap(system -> system.instant("LocalDateTime").stream())
+                .findFirst()
+                .orElseThrow(
+                        () -> ErrorCodes.exception("the host does not say its time", HypervProblem.INVALID_CALL, ""));
+    }
+
     private List<HostFinding> logged(List<Sign> signs) {
         String wanted = signs.stream()
                 .flatMap(sign -> sign.codes().stream())
@@ -91,7 +100,7 @@ final class HardwareRecords {
                 CimQuery.of(
                                 CimNamespace.CIMV2,
                                 "SELECT SourceName,EventCode,RecordNumber FROM Win32_NTLogEvent WHERE Logfile='System' AND TimeGenerated>="
-                                        + CimQuery.quoted(now.minus(LOOK_BACK)) + " AND (" + wanted + ")")
+                                        + CimQuery.quoted(hostTime().minus(LOOK_BACK)) + " AND (" + wanted + ")")
                         .withBatch(200));
         for (Sign sign : signs) {
             List<CimInstance> found = events.stream()

@@ -19,7 +19,6 @@ import io.drover.model.HostFinding;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -197,8 +196,8 @@ public final class HypervHypervisor implements Hypervisor {
             case SETTINGS -> inspection.settings(isClustered);
             case SWITCHES -> switchHealth.look(isClustered);
             case GUESTS -> inspection.guests(last, isClustered);
-            case HARDWARE -> new HardwareRecords(calls, Instant.now()).hardware();
-            case DISKS -> new HardwareRecords(calls, Instant.now()).disks();
+            case HARDWARE -> new HardwareRecords(calls).hardware();
+            case DISKS -> new HardwareRecords(calls).disks();
             case PRESSURE, REDFISH -> List.of();
         };
     }

@@ -1,15 +1,18 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.Change;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Truth;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
 
 /** Checks all invariants of a run and collects the first few violations. */
 public final class Checks implements Truth, Ensemble.Observer {
@@ -51,7 +54,6 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new SpareRoomIsKept(cluster, report));
         invariants.add(new StartsInOrder(cluster, executions, report));
         invariants.add(new QuorumIsSpared(cluster, report));
-        invariants.add(new HealthyIsTrue(cluster, report));
     }
 
     /** Starts checking a cluster. */
@@ -61,6 +63,17 @@ public final class Checks implements Truth, Ensemble.Observer {
         cluster.world().ensemble().writes().observe(checks);
         cluster.world().kernel().afterEach(checks::afterStep);
         return checks;
+    }
+
+    /** What {@code drover status} says. The API words it, and a virtual world does not know the API. */
+    public interface Status {
+        /** Judges a view, given when each node or VM entered its state. */
+        boolean isHealthy(ClusterView view, Function<String, Optional<Instant>> since);
+    }
+
+    /** Also checks that the status is true. */
+    public void watch(Status status) {
+        invariants.add(new HealthyIsTrue(cluster, status, this::report));
     }
 
     private void report(String invariant, String text) {

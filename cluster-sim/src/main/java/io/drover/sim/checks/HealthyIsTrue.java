@@ -1,8 +1,6 @@
 package io.drover.sim.checks;
 
-import io.drover.api.StatusResponses;
 import io.drover.coordination.RecordKind;
-import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.DesiredState;
 import io.drover.model.VmId;
@@ -25,11 +23,13 @@ final class HealthyIsTrue extends Invariant {
     private static final long ASK_AFTER = 20 * SECOND;
 
     private final Map<VmId, Long> idleSince = new TreeMap<>();
+    private final Checks.Status status;
     private long lookedAt;
     private long healthySince;
 
-    HealthyIsTrue(SimCluster cluster, BiConsumer<String, String> report) {
+    HealthyIsTrue(SimCluster cluster, Checks.Status status, BiConsumer<String, String> report) {
         super("healthy is true", cluster, report);
+        this.status = status;
     }
 
     @Override
@@ -64,9 +64,7 @@ final class HealthyIsTrue extends Invariant {
         return cluster.coordinator()
                 .filter(agent -> agent.machine().agent().isResponsive())
                 .flatMap(agent -> agent.node().seat().view())
-                .filter(view -> StatusResponses.of(view, key -> since(key, view, now), Validation.NONE)
-                                .getProblemsCount()
-                        == 0)
+                .filter(view -> status.isHealthy(view, key -> since(key, view, now)))
                 .isPresent();
     }
 

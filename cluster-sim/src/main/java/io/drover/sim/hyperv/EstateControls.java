@@ -38,7 +38,7 @@ final class EstateControls {
         all.put(
                 "/host/event",
                 query -> host(query)
-                        .systemLog()
+                        .healthRecords()
                         .add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO));
         all.put("/file-server", query -> hosts.site().fileServer().keepHandles(query.seconds()));
         all.put("/vm/create", this::create);
@@ -74,7 +74,7 @@ final class EstateControls {
                 .map(year -> ControlQuery.choice("release", "server-" + year, Equipment.Release.values()))
                 .ifPresent(equipment::install);
         query.find("processor").ifPresent(equipment::setProcessorMaker);
-        query.number("disk-health").ifPresent(host(query).systemLog()::setDiskHealth);
+        query.number("disk-health").ifPresent(host(query).healthRecords()::setDiskHealth);
         query.flag("gpu").ifPresent(equipment::setGpu);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));

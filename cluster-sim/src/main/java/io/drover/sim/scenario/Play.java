@@ -1,7 +1,9 @@
 package io.drover.sim.scenario;
 
+import io.drover.api.StatusResponses;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -76,6 +78,8 @@ public final class Play {
         this.cluster = new SimCluster(scenario.plan(), scenario.seed(), defects, journalKept);
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
+        checks.watch((view, since) ->
+                StatusResponses.of(view, since, Validation.NONE).getProblemsCount() == 0);
         this.stage = new Stage(cluster);
         this.hasOutsider = scenario.timeline().stream()
                 .flatMap(moment -> moment.acts().stream())

@@ -6,7 +6,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
-import io.drover.sim.hyperv.host.SystemLog;
+import io.drover.sim.hyperv.host.HealthRecords;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,7 +26,7 @@ class HardwareRecordsTest {
     void eventsAreKnownBySourceAndNumberInAnyLanguage(String language, @TempDir Path folder) throws IOException {
         try (TwoHosts site = new TwoHosts(
                 folder, EmulatedHostsSettings.usual(folder).of(2, 0).speaking(language, false))) {
-            SystemLog log = site.hosts.host("HV1").systemLog();
+            HealthRecords log = site.hosts.host("HV1").healthRecords();
             log.add(WHEA, 18, Duration.ofDays(1));
             log.add("Microsoft-Windows-Kernel-General", 1, Duration.ZERO);
             IntStream.range(0, 50).forEach(each -> log.add(WHEA, 17, Duration.ZERO));

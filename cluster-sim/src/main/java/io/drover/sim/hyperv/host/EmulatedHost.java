@@ -26,7 +26,7 @@ public final class EmulatedHost implements Repository, Methods {
     private final HostShape shape;
     private final Misbehaviours misbehaviours = new Misbehaviours();
     private final NextFailures nextFailures = new NextFailures();
-    private final SystemLog systemLog = new SystemLog(this);
+    private final HealthRecords healthRecords = new HealthRecords(this);
     final Map<String, Vm> vms = new LinkedHashMap<>();
     final Jobs jobs;
     final HostSettings settings;
@@ -60,8 +60,8 @@ public final class EmulatedHost implements Repository, Methods {
         return misbehaviours;
     }
 
-    public SystemLog systemLog() {
-        return systemLog;
+    public HealthRecords healthRecords() {
+        return healthRecords;
     }
 
     public Equipment equipment() {

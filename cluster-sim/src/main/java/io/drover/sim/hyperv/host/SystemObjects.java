@@ -29,8 +29,8 @@ final class SystemObjects {
         sources.put("Win32_ComputerSystemProcessor", this::processorsOfComputer);
         sources.put("Win32_ComputerSystemProduct", this::product);
         sources.put("Win32_DeviceGuard", this::deviceGuard);
-        sources.put("Win32_NTLogEvent", host.systemLog()::events);
-        sources.put("MSFT_PhysicalDisk", host.systemLog()::disks);
+        sources.put("Win32_NTLogEvent", host.healthRecords()::events);
+        sources.put("MSFT_PhysicalDisk", host.healthRecords()::disks);
         sources.put("MSFT_NetAdapter", this::networkAdapters);
         sources.put("Win32_PerfRawData_HvStats_HyperVHypervisorVirtualProcessor", this::virtualProcessors);
         sources.put("Win32_PerfRawData_HvStats_HyperVHypervisorLogicalProcessor", this::logicalProcessors);

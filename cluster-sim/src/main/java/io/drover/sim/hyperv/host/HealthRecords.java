@@ -9,14 +9,14 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** A host's System log, and the health of its own disk. Both outlast a reboot. Used under the site's lock. */
-public final class SystemLog {
+public final class HealthRecords {
     private record Entry(String source, long code, Instant at) {}
 
     private final EmulatedHost host;
     private final List<Entry> entries = new ArrayList<>();
     private long diskHealth;
 
-    SystemLog(EmulatedHost host) {
+    HealthRecords(EmulatedHost host) {
         this.host = host;
     }
 
