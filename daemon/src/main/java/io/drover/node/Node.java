@@ -34,6 +34,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -234,7 +235,7 @@ public final class Node {
         loop.when(ports.guests().facts(), (found, failure) -> {
             if (failure == null) {
                 facts = found;
-                joining.start();
+                joining.start(this::listNoGuests);
                 return;
             }
             if (isFirst) {
@@ -242,6 +243,16 @@ public final class Node {
             }
             loop.after(ASK_HYPERVISOR, () -> joinOnceHypervisorAnswers(false));
         });
+    }
+
+    /**
+     * What runs on a new host is not the cluster's. Without a list it would all count as clustered, and be turned off for
+     * want of a lease. The list is written before the join, because afterwards the host no longer looks new.
+     */
+    private void listNoGuests() {
+        if (lease.keeper().lastIncarnation() == 0 && lease.disk().clustered().isEmpty()) {
+            lease.disk().keepClustered(new TreeSet<>());
+        }
     }
 
     /** Handles a first join or a rejoin. The new incarnation replaces the previous one. */
@@ -254,7 +265,7 @@ public final class Node {
         moveHost.recordIs(Optional.of(joined));
         incarnation = joined.incarnation();
         isMember = true;
-        tell(Severity.INFO, "joined, incarnation " + incarnation);
+        tell(Severity.INFO, "has joined the cluster");
         lease.keeper().joined(incarnation);
         KeeperPorts with =
                 new KeeperPorts(self.id(), loop, store, guests, ports.moves(), ports.log(), ports.observer());

@@ -44,6 +44,8 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -65,6 +67,8 @@ class NodeTest {
     private final SlowRecords store = new SlowRecords(records);
     private final List<GuestStatus> guests = new ArrayList<>();
     private final Deque<NodeReport> reports = new ArrayDeque<>();
+    private final TestDisk disk = new TestDisk();
+    private boolean isListedAtJoin;
     private boolean isNextLookBroken;
     private final EmptyHost host = new EmptyHost(MEMORY) {
         @Override
@@ -86,7 +90,7 @@ class NodeTest {
     @BeforeEach
     void join() throws IOException {
         records.put(RecordKey.VOTERS, VOTERS);
-        TestDisk disk = new TestDisk();
+
         localVoter = new LocalVoter(SELF, LeaseTerms.UNSTORED, disk.voter(), disk, loop::nanos);
         assertThat(localVoter.open()).isCompleted();
         assertThat(localVoter.announce(VOTERS, Map.of(), 1)).isCompleted();
@@ -133,6 +137,12 @@ class NodeTest {
                 VmRecord.added(VmSpec.of(VM, MEMORY / 2), DesiredState.RUNNING).assignedTo(SELF);
         records.put(RecordKey.of(VM), given);
         records.put(RecordKey.assignmentsOf(SELF), Assignments.none(SELF).follow(given));
+    }
+
+    /** Only the first host of a cluster joins as incarnation 1, so the number does not tell that a host is new. */
+    @Test
+    void aNewHostKnowsBeforeItJoinsThatNoneOfItsGuestsIsClustered() {
+        assertThat(isListedAtJoin).isTrue();
     }
 
     @Test
@@ -211,6 +221,7 @@ class NodeTest {
         @Override
         public CompletionStage<NodeRecord> join(
                 Candidate candidate, LongFunction<LiveNode> announcement, Membership.Listener listener) {
+            isListedAtJoin |= node.incarnation() == 0 && disk.clustered().equals(Optional.of(new TreeSet<VmId>()));
             NodeRecord before =
                     records.find(RecordKey.of(SELF)).map(Versioned::value).orElse(candidate.first());
             return CompletableFuture.completedStage(

@@ -15,6 +15,7 @@ import java.util.concurrent.CompletionStage;
 public final class TestDisk implements Disk {
     private final List<CompletableFuture<Void>> writing = new ArrayList<>();
     private VoterRecord voter = new VoterRecord(VoterMemory.EMPTY, Duration.ZERO);
+    private Optional<SortedSet<VmId>> clustered = Optional.empty();
     private boolean isSlow;
 
     /** An empty one. */
@@ -53,9 +54,11 @@ public final class TestDisk implements Disk {
 
     @Override
     public Optional<SortedSet<VmId>> clustered() {
-        return Optional.empty();
+        return clustered;
     }
 
     @Override
-    public void keepClustered(SortedSet<VmId> guests) {}
+    public void keepClustered(SortedSet<VmId> guests) {
+        clustered = Optional.of(guests);
+    }
 }

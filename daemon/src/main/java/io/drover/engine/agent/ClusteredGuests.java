@@ -22,7 +22,6 @@ import org.jspecify.annotations.Nullable;
  * guessed at: without one, every guest counts as clustered.
  */
 final class ClusteredGuests {
-    private static final long FIRST_INCARNATION = 1;
 
     /**
      * How long a guest stays listed while its record is expected. No coordinator takes this long to write a decision.
@@ -40,15 +39,10 @@ final class ClusteredGuests {
     /**
      * Loads the list saved on disk.
      *
-     * @param kept empty if the list was lost, or if this node is joining for the first time and so has no clustered
-     *     guests
+     * @param kept empty if the list was lost
      */
     void start(Optional<SortedSet<VmId>> kept) {
         kept.ifPresent(list -> listed = new TreeSet<>(list));
-        if (kept.isEmpty() && core.incarnation == FIRST_INCARNATION) {
-            listed = new TreeSet<>();
-            keep(listed);
-        }
     }
 
     /** Returns whether a guest is known to be one that the lease does not cover. */

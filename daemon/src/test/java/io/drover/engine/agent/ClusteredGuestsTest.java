@@ -37,6 +37,7 @@ class ClusteredGuestsTest {
 
     @Test
     void aHostThatIsTakenInLetsItsOwnGuestsRun() {
+        world.clustered = Optional.of(new TreeSet<>());
         world.guests.put(OWN, GuestState.RUNNING);
         world.isStoreAway = true;
         world.start(Optional.empty());
