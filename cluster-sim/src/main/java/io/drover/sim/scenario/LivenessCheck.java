@@ -166,6 +166,11 @@ public final class LivenessCheck {
         boolean isThere = vm.phase() instanceof Phase.Placed placed && hosts.equals(Set.of(placed.owner()));
         if (isThere && vm.desired() == DesiredState.RUNNING && vm.stopRequest().isEmpty()) {
             return care(cluster, vm);
+        } else if (hosts.isEmpty()
+                && vm.phase() instanceof Phase.Placed
+                && vm.desired() == DesiredState.RUNNING
+                && isHeldBack(cluster, vm)) {
+            return Optional.empty();
         }
         return Optional.of(vm.id() + " is " + vm.phase() + ", wanted " + vm.desired() + ", executes on " + hosts
                 + vm.stopRequest().map(request -> ", is to stop").orElse(""));
@@ -179,12 +184,17 @@ public final class LivenessCheck {
                 vm.spec().isProtected() ? Optional.empty() : vm.phase().node();
         return vm.spec().priority() != Priority.NO_AUTO_START
                 && new Seating(cluster).canStart(vm.id(), home)
-                && vm.spec().startAfter().stream()
-                        .flatMap(needed -> cluster.world().ensemble().truth(RecordKey.of(needed)).stream())
-                        .filter(needed -> needed.phase() instanceof Phase.Stopped
-                                && needed.desired() == DesiredState.RUNNING
-                                && !needed.failed())
-                        .allMatch(needed -> couldStart(cluster, needed));
+                && !isHeldBack(cluster, vm);
+    }
+
+    /** Whether it starts after a VM that is wanted and cannot start. It waits for that one, with or without a host. */
+    private static boolean isHeldBack(SimCluster cluster, VmRecord vm) {
+        return vm.spec().startAfter().stream()
+                .flatMap(needed -> cluster.world().ensemble().truth(RecordKey.of(needed)).stream())
+                .filter(needed -> needed.desired() == DesiredState.RUNNING && !needed.failed())
+                .anyMatch(needed -> needed.phase() instanceof Phase.Stopped
+                        ? !couldStart(cluster, needed)
+                        : cluster.ledger().account(needed.id()).hosts().isEmpty() && isHeldBack(cluster, needed));
     }
 
     /** A VM that runs must be under its host's lease exactly if it is protected. */

@@ -71,8 +71,9 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
      */
     Duration lead(LeaseTerms terms, Duration room) {
         Duration left = room.minus(early(terms, room));
-        Duration spared =
-                TimeOrder.longer(Duration.ZERO, terms.blip().dividedBy(2).minus(twoRenewals(terms)));
+        // A promise from before the terms grew allows a shorter blip than they do.
+        Duration blip = TimeOrder.shorter(terms.blip(), room.minus(terms.pauseBefore()));
+        Duration spared = TimeOrder.longer(Duration.ZERO, blip.dividedBy(2).minus(twoRenewals(terms)));
         return TimeOrder.shorter(
                 TimeOrder.shorter(lead(terms), left), TimeOrder.longer(terms.pauseBefore(), left.minus(spared)));
     }

@@ -10,6 +10,7 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
@@ -155,7 +156,24 @@ public final class WhatIf {
         rest.removeIf(host -> lost.contains(host.id()));
         List<VmSpec> vms = new ArrayList<>();
         lost.forEach(node -> vms.addAll(restarted.apply(node)));
+        if (affinity.hasWideRules()) {
+            hosts.stream()
+                    .filter(host -> lost.contains(host.id()))
+                    .flatMap(host -> remains(host).stream())
+                    .forEach(rest::add);
+        }
         return new Planner(rest, affinity, node -> List.of(), EFFORT).plan(Demand.of(vms, rest, affinity));
+    }
+
+    /** A VM that stays with its lost host still keeps others out of that rack or site. */
+    private Optional<Host> remains(Host lost) {
+        Host left = lost.closedFor("is lost");
+        for (VmSpec vm : restarted.apply(lost.id())) {
+            left = vm.traits().pin().isEmpty() ? left.without(vm) : left;
+        }
+        return Optional.of(left)
+                .filter(host -> host.vms().stream()
+                        .anyMatch(vm -> !affinity.wideRules(vm).isEmpty()));
     }
 
     /** Returns whether more room on the remaining hosts would not help. */

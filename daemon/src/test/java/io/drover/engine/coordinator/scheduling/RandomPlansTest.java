@@ -95,8 +95,12 @@ class RandomPlansTest {
         for (int i = 1; i <= vms; i++) {
             place(cluster, spec("vm" + i, random), random);
         }
+        // Failing hosts beyond the budget are only avoided, and this test takes each for closed.
+        int budget = 1;
         for (String name : hosts) {
-            FakeHost host = cluster.host(name).health(HEALTH.get(random.nextInt(HEALTH.size())));
+            HealthLevel health = HEALTH.get(random.nextInt(HEALTH.size()));
+            boolean isBeyond = health.compareTo(HealthLevel.CRITICAL) >= 0 && budget-- <= 0;
+            FakeHost host = cluster.host(name).health(isBeyond ? HealthLevel.WARNING : health);
             host.networks(random.nextInt(4) == 0 ? new String[] {"lan"} : new String[] {"lan", "dmz"});
             NodeRecord node = cluster.node(name);
             if (random.nextInt(5) == 0) {

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.automatic;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -66,7 +67,8 @@ public final class Failback {
                         .allMatch(member ->
                                 member.phase().node().equals(Optional.of(owner)) && AutoMoves.isSteady(round, member))
                 && !AutoMoves.rest(round, round.affinity().group(vm.id()))
-                && !RuleRepair.mayMove(round, vm.id());
+                && !RuleRepair.mayMove(round, vm.id())
+                && !hasWaitingPartner(round, vm.id());
         if (!ready) {
             return;
         }
@@ -84,6 +86,13 @@ public final class Failback {
                 .filter(moves -> SpareRoom.allows(round, moves))
                 .findFirst()
                 .ifPresent(moves -> AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner));
+    }
+
+    /** A partner that waits to start may have to do so where the VM is now. */
+    private static boolean hasWaitingPartner(Round round, VmId vm) {
+        return round.affinity().group(vm).stream()
+                .flatMap(name -> round.vm(name).stream())
+                .anyMatch(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other));
     }
 
     /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */

@@ -94,8 +94,10 @@ public final class RuleRepair {
     }
 
     private static Optional<Demand> demand(Round round, List<VmRecord> movers, Set<NodeId> barred, Set<NodeId> only) {
-        return !movers.isEmpty()
-                        && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
+        // The hosts count a VM whose place is held already, and would have to find room for it twice.
+        boolean hasPlace =
+                movers.stream().allMatch(mover -> round.memoryKept(mover.id()).isPresent());
+        return !hasPlace && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
                 ? Optional.of(
                         new Demand(new Party(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
                 : Optional.empty();
