@@ -44,6 +44,29 @@ advertisedHttp: 127.0.0.1:7480
 #   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
 #   directory: /var/lib/drover/tls
 
+# Logins to the page of a closed cluster; see docs/page.md. Default: only by 'drover page' and by client certificates
+# page:
+#   # Your organisation's certificate for the name in advertisedHttp: a .pfx file, or PEM. Default: the node's own
+#   certificate: page.pfx
+#   # A file whose only line is the password of the .pfx file. Default: no password
+#   passwordFile: page.password
+#   # With PEM: the file of the key. Default: the key is in the certificate's file
+#   keyFile: page.key
+#   # How long a login lasts: 1s to 7d. Default: 8h
+#   loginLifetime: 8h
+#   # Lets the accounts of an Active Directory domain log in, over LDAPS.
+#   directory:
+#     # Required.
+#     domain: corp.example
+#     # Domain controllers, tried in this order. Default: those that DNS lists
+#     servers: [dc1.corp.example, dc2.corp.example]
+#     # PEM certificates that vouch for the controllers. Default: the authorities that this system trusts
+#     caFile: corp-ca.pem
+#     # The groups that have each role; at least one is required. Groups within them count too.
+#     administrators: [Hyper-V Admins]
+#     operators: [Service Desk]
+#     viewers: [Domain Users]
+
 # The coordination service. Either connect or embedded is required.
 zookeeper:
   # The cluster's own ensemble: host:port for each server.
@@ -157,7 +180,7 @@ builtInProbes: true
   # name      unique; required
   # type      webhook or email; required
   # severity  warning (default) for all problems, or critical for lost nodes, VMs, quorum and fencing
-  # caFile    PEM certificates that vouch for the server; default: the authorities that Java knows
+  # caFile    PEM certificates that vouch for the server; default: the authorities that this system trusts
 ##  targets:
     # Posts JSON: title, text, cluster, sender, at, and the lists begun and over of {kind, subject, severity, text}.
 ##    - name: chat

@@ -1,45 +1,26 @@
 // The tests share one cluster and one browser tab, and run in order.
 import assert from "node:assert/strict";
-import { execFile } from "node:child_process";
-import { mkdtempSync, rmSync } from "node:fs";
-import { tmpdir } from "node:os";
+import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { after, before, test } from "node:test";
-import { setTimeout as pause } from "node:timers/promises";
-import axe from "axe-core";
-import { launch, program } from "./browser.js";
+import { after, before, beforeEach, test } from "node:test";
+import {
+  button,
+  cleanUp,
+  complaints,
+  confirm,
+  drover,
+  eventually,
+  field,
+  home,
+  inspect,
+  open,
+  openTab,
+  page,
+  saved,
+  shows,
+} from "./driver.js";
 
-const LIMIT_MILLIS = 90_000;
 const MARKUP = '<img src=x onerror="alert(1)">';
-
-const home = mkdtempSync(join(tmpdir(), "drover-page-"));
-// Java ignores HOME. Without a home of its own, the test would end the local cluster of whoever runs it.
-const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, DROVER_AGENTS: undefined, DROVER_CREDENTIALS: undefined };
-const complaints = [];
-let browser, page;
-
-/** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
-const drover = (...args) =>
-  new Promise((resolve, reject) =>
-    execFile(program("drover"), [...args, "-o", "json"], { env: environment }, (failure, out, err) =>
-      failure && !out ? reject(new Error(`drover ${args.join(" ")}: ${err}`)) : resolve(JSON.parse(out || "null")),
-    ),
-  );
-
-async function eventually(check) {
-  for (const end = Date.now() + LIMIT_MILLIS; ; await pause(200)) {
-    try {
-      return await check();
-    } catch (failure) {
-      if (Date.now() > end) throw failure;
-    }
-  }
-}
-
-const button = (name) => page.getByRole("button", { name, exact: true });
-const open = (name) => page.getByRole("link", { name, exact: true }).first().click();
-const confirm = (verb) => page.locator("dialog").getByRole("button", { name: verb, exact: true }).click();
-const shows = (selector, text) => page.locator(selector, { hasText: text }).first().waitFor();
 
 async function assertShowsStatus() {
   const status = await drover("status");
@@ -63,44 +44,17 @@ async function assertShowsStatus() {
   assert.equal(await page.locator("#problems li").count(), status.problems.length);
 }
 
-/** Checks what is on the screen for accessibility and for sideways scrolling. */
-async function inspect(name) {
-  await page.evaluate(axe.source);
-  for (const [width, height, colorScheme] of [
-    [390, 844, "dark"],
-    [1920, 1080, "dark"],
-    [1280, 720, "light"],
-  ]) {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ colorScheme });
-    assert.ok(await page.evaluate(() => document.documentElement.scrollWidth <= innerWidth), `${name} is wider than ${width} px`);
-    if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}-${width}.png`), fullPage: width < 1000 });
-    if (width < 1920) {
-      const { violations } = await page.evaluate(() => window.axe.run());
-      assert.deepEqual(
-        violations.map(({ id, nodes }) => `${name} at ${width} px: ${id}: ${nodes[0].html}`),
-        [],
-      );
-    }
-  }
-}
-
 before(async () => {
   const { pages } = await drover("local", "up", "--nodes", "3", "--vms", "6", "--base-port", "0", "--start-timeout", "4m");
   await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
-  browser = await launch();
-  page = await browser.newPage({ viewport: { width: 1280, height: 720 } });
-  page.setDefaultTimeout(LIMIT_MILLIS);
-  page.on("pageerror", (error) => complaints.push(error.message));
-  page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && complaints.push(message.text()));
+  await openTab();
   await page.goto(pages[2]);
 });
 
-after(async () => {
-  await browser?.close();
-  await drover("local", "down", "--yes").catch(console.error);
-  rmSync(home, { recursive: true, force: true });
-});
+after(cleanUp);
+
+// A test that has failed may have left its dialog open.
+beforeEach(() => page.keyboard.press("Escape"));
 
 test("it shows what the status says", async () => {
   await shows(".contact", "Live from node3");
@@ -136,22 +90,61 @@ test("a drain is planned, confirmed by keyboard and watched to its end", async (
 test("a refusal is shown instead of a button that works", async () => {
   await open("Settings");
   await button("Change lease.duration").click();
-  await page.getByLabel("New value").fill("soon");
+  assert.equal(await field("New value").inputValue(), "10s");
+  await shows("dialog .preview", "Change the value");
+  await field("New value").fill("soon");
   await shows("dialog .refusal", "soon");
   assert.ok(await page.locator("dialog .primary").isDisabled());
   await page.keyboard.press("Escape");
 });
 
-test("rules are added, and the cluster is disarmed and armed", async () => {
-  await button("Add a rule").click();
-  await page.getByLabel("Name").fill("apart");
-  await page.getByLabel("VMs, separated").fill("vm2, vm3");
+test("rules, racks and a start order are set, and a replacement is announced", async () => {
+  await open("Placement");
+  for (const [kind, effect] of [
+    ["Together", "together"],
+    ["Apart", "in place of"],
+  ]) {
+    await button("Add a rule").click();
+    await field("Name").fill("apart");
+    await field("VMs").fill("vm2");
+    await field("Add to VMs").selectOption("vm3");
+    await field("Keep them").selectOption(kind);
+    await shows("dialog .preview", effect);
+    await confirm("Add");
+  }
+  await shows("tbody", /apart\s*separate\s*vm2, vm3/);
+  await button("Add a rack").click();
+  await field("Name").fill("r1");
+  await field("Add to Hosts").selectOption("node2");
   await confirm("Add");
-  await shows("tbody", /apart\s*separate\s*vm2, vm3\s*holds/);
+  await button("Change rack r1").click();
+  await field("Site").fill("north");
+  await confirm("Change");
+  await shows("tbody", /r1\s*north\s*node2/);
+  await button("Add a start order").click();
+  await field("VMs").fill("vm5, vm6");
+  await field("Starts after").fill("vm4");
+  await confirm("Add");
+  await shows("[aria-labelledby=order] tbody", /vm5\s*vm4.*vm6\s*vm4/s);
+  await inspect("placement");
+  await open("Capacity");
+  await shows("[aria-labelledby=losses] tbody", "rack r1");
+  await inspect("capacity");
+});
+
+test("the backup is one that restore reads", async () => {
+  await open("Settings");
+  writeFileSync(join(home, "page.backup"), await saved("Download a backup"));
+  await drover("rules", "remove", "apart", "--yes");
+  assert.deepEqual((await drover("restore", join(home, "page.backup"), "--yes")).effects, ["add rule apart"]);
+});
+
+test("the cluster is disarmed and armed", async () => {
   await button("Disarm the cluster").click();
   await page.getByLabel("Reason").fill(MARKUP);
   await confirm("Disarm");
   await shows("#problems", MARKUP);
+  await shows("#problems .advice", (await drover("status")).toDo[0]);
   await shows("[aria-labelledby=automatic] .badge", "disarmed");
   await inspect("settings");
   await page.locator("#problems").getByRole("button").click();
@@ -180,14 +173,34 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await shows(".title .badge", "running");
 });
 
+test("a VM's form has its present values, and several VMs change at once", async () => {
+  await button("Change vm1").click();
+  assert.deepEqual([await field("priority").inputValue(), await field("memory").inputValue()], ["medium", "64MiB"]);
+  assert.equal(await page.locator("dialog .refusal").count(), 0);
+  await field("priority").selectOption("high");
+  await shows("dialog .preview", "priority=high");
+  await inspect("vm-settings");
+  await confirm("Change");
+  await open("VMs");
+  await page.getByLabel("Select vm5").check();
+  await page.getByLabel("Select vm6").check();
+  await inspect("selected");
+  await button("Change 2 VMs").click();
+  await field("priority").selectOption("low");
+  await confirm("Change");
+  assert.equal((await drover("vm", "list")).map((vm) => vm.priority).join(" "), "High Medium Medium Medium Low Low");
+});
+
 test("a VM outside the cluster is shown, found and added", async () => {
   const before = await drover("vm", "show", "vm2");
-  await drover("vm", "remove", "vm2", "--yes");
+  await open("vm2");
+  await button("Remove vm2").click();
+  await confirm("Remove");
   await open("Hosts");
   await open("1 VM outside the cluster");
   await shows("tbody tr", "its host");
   await inspect("discover");
-  await button(`Add vm2 on ${before.node}`).click();
+  await button("Add vm2").click();
   await page.locator("dialog").getByLabel("Care").selectOption("Moved");
   await confirm("Add");
   await eventually(async () => {
@@ -197,15 +210,37 @@ test("a VM outside the cluster is shown, found and added", async () => {
   await drover("vm", "set", "vm2", "care=protected", "--yes");
 });
 
-test("the timeline lists the day's events", async () => {
-  await open("Timeline");
+test("the history lists a week's events, and its export has no formula", async () => {
+  await open("History");
+  await page.getByLabel("Period").selectOption("The last week");
+  await shows(".axis", "7 days ago");
   await shows("tbody", "is disarmed");
-  await inspect("timeline");
+  await inspect("history");
+  const text = await saved("Export as CSV");
+  assert.match(text, /^\ufeff"Time","Level",/);
+  assert.ok(text.includes(MARKUP.replaceAll('"', '""')));
+  const formula = await page.evaluate(async () => (await import("./save.js")).csv([["=1+1", "@a"]]));
+  assert.equal(formula, `\ufeff"'=1+1","'@a"\r\n`);
+});
+
+test("a maintenance run is shown, paused and cancelled", async () => {
+  const maintenance = { revision: 1, runner: "a test", pending: ["node2", "node3"], stage: "Waiting" };
+  await page.request.post(new URL("/api/v1/SetMaintenance", page.url()).href, { data: { maintenance } });
+  await open("Operations");
+  await button("Pause the maintenance run").click();
+  await confirm("Pause");
+  await shows("[aria-labelledby=maintenance]", "stops once the current host is back");
+  await inspect("maintenance");
+  await button("Cancel the maintenance run").click();
+  await shows("dialog .preview", "end the run without node2, node3");
+  await confirm("Cancel");
+  assert.deepEqual((await drover("maintenance", "status")).pending, []);
 });
 
 test("it goes on with another agent when its own dies", async () => {
   await open("Hosts");
   await button("Resume node1").click();
+  await field("Bring its VMs back").selectOption("Now");
   await confirm("Resume");
   await shows(".operation", /Resume node1\s+completed/);
   const agents = await drover("local", "status");
@@ -215,5 +250,18 @@ test("it goes on with another agent when its own dies", async () => {
   await shows("#problems", "node3");
   await eventually(assertShowsStatus);
   await inspect("trouble");
-  assert.deepEqual(complaints, []);
 });
+
+test("a failover is the first thing on the page, until it is dismissed", async () => {
+  await shows("main > :first-child", /Failover: node3 was lost .* (is|are) back/);
+  await shows("[aria-labelledby=recent]", "Failover from node3");
+  await inspect("failover");
+  await open("What happened");
+  await shows("#summary", "The cluster lost node3");
+  await inspect("incident");
+  await button("Dismiss").click();
+  await page.reload();
+  await shows("main > :first-child", "to look at");
+});
+
+test("the page is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

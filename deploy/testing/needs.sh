@@ -18,7 +18,7 @@ needs_python_module() { # MODULE PACKAGE
 }
 
 needs_root() { # WHAT
-    [[ $(id -u) -eq 0 ]] || die "$1 needs root, for network namespaces and containers"
+    [[ $(id -u) -eq 0 ]] || die "$1 needs root, for network namespaces, containers or low ports"
 }
 
 needs_micromamba() { # WHAT
@@ -97,9 +97,18 @@ needs_of() { # PART
             needs_node
             needs chromium chromium
             ;;
+        login)
+            needs_root login
+            needs_node
+            needs chromium chromium
+            needs openssl openssl
+            needs /usr/sbin/samba samba-ad-dc
+            needs /usr/share/samba/setup samba-ad-provision
+            ;;
         scripts)
             needs_node
             needs_zip
+            needs ip iproute2
             wants_powershell=1
             ;;
         wine)

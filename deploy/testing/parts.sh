@@ -7,8 +7,8 @@ brief_jvm='-DargLine=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m'
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
-    printf '%s\n' search seeds extended page scripts wine quickstart quickstart-busy endurance packages reproducible \
-        "${releases[@]/#/upgrade-}"
+    printf '%s\n' search seeds extended page login scripts wine quickstart quickstart-busy endurance packages \
+        reproducible "${releases[@]/#/upgrade-}"
     local clusters
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A slow one has the machine to itself.
@@ -102,6 +102,7 @@ run_part() { # PART
         seeds) run_classes FuzzTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest ;;
         search | extended) test_unchecked -Dtest.tags="$1" ;;
         page) build && deploy/check-page ;;
+        login) build && deploy/check-page --login ;;
         scripts) build && run_scripts ;;
         # The limit is about four times what it needs.
         wine) build && timeout --foreground --verbose 8m deploy/check-wine ;;

@@ -1,35 +1,46 @@
 <#
 .SYNOPSIS
-Prepares this Hyper-V host for Drover and installs the agent as a service.
+Makes this Hyper-V host a node of a new cluster (-Cluster) or of an existing one (-Join), and verifies it.
 
 .DESCRIPTION
 Safe to run again: anything already set up stays that way. In order, the script:
 
- 1  checks the system, the Hyper-V role, the account, the certificate, Java and the configuration
- 2  sets WinRM to start automatically, and creates an HTTPS listener with the certificate
- 3  lets the account log on as a service and adds it to the local group given by -Group
- 4  opens the firewall for Drover, WinRM over HTTPS and live migration
- 5  enables live migrations with Kerberos
- 6  restricts ProgramData\Drover to SYSTEM, Administrators and the account
- 7  installs or updates the drover-agent service
- 8  reports any Active Directory delegation missing for migrations to -OtherHosts
+ 1  checks the system, the Hyper-V role, the account, the certificate, Java and the ports, and runs the smoke test
+ 2  says what it will change, and asks
+ 3  sets WinRM to start automatically, and creates an HTTPS listener
+ 4  lets the account log on as a service and adds it to the local group given by -Group
+ 5  opens the firewall for Drover, WinRM over HTTPS and live migration, and enables live migrations with Kerberos
+ 6  restricts ProgramData\Drover to SYSTEM, Administrators and the account, and writes the configuration and keys there
+ 7  installs or updates the drover-agent service, and puts drover on the PATH and its module on the PSModulePath
+ 8  keeps the host from sleeping, starts the service, waits until the node is up, and verifies the host
+ 9  prints the command for each of -OtherHosts
 
-The service starts only with -Start. -WhatIf changes nothing.
+Without -Cluster and -Join it installs the service for a configuration that you have written. It then does not ask,
+leaves out steps 8 and 9, and starts the service only with -Start. -WhatIf changes nothing.
 
 A workgroup host needs -ClientCertificateIssuer and -ClientCertificateSubject. WinRM then maps the agent's client
-certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos, so steps 5 and 8 are
-skipped; on Windows Server 2025, "drover host setup" enables live migration there.
+certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos, so live migration is
+left alone; on Windows Server 2025, "drover host setup" enables live migration there.
+
+.PARAMETER Cluster
+The name of a new cluster, of which this host is the first node.
+
+.PARAMETER Join
+The token for this host, as the first host's installation or "drover node token" has printed it.
+
+.PARAMETER Force
+Does not ask.
 
 .PARAMETER ServiceAccount
 The account the agent runs as: a group managed service account (CORP\drover$), or a domain user with -ServicePassword.
-In a workgroup, use a local user (HV1\drover) and its password.
+In a workgroup, use a local user (HV1\drover) and its password. Default: the one of Initialize-DroverDomain.ps1.
 
 .PARAMETER ConfigPath
-The agent's configuration file, which must exist. See conf\agent.example.yaml.
+The agent's configuration file; see conf\agent.example.yaml. Default: ProgramData\Drover\agent.yaml.
 
 .PARAMETER CertificateThumbprint
 Thumbprint of a server authentication certificate in LocalMachine\My. It needs a private key and must be issued for this
-host's fully qualified name.
+host's fully qualified name. Default: one that the host has and trusts, or else a new self-signed one.
 
 .PARAMETER ServicePassword
 Password of a user account. A group managed service account has none.
@@ -54,7 +65,7 @@ Allowed sources of Drover, WinRM and migration traffic: addresses, subnets or Lo
 firewall's domain profile, or to the private profile in a workgroup.
 
 .PARAMETER OtherHosts
-Fully qualified names of the other hosts, for the delegation check.
+Fully qualified names of the other hosts. Their delegation is checked, and with -Cluster each gets its command.
 
 .PARAMETER JavaHome
 Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
@@ -63,15 +74,15 @@ Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the
 Starts the service at the end.
 
 .EXAMPLE
-.\Install-Drover.ps1 -ServiceAccount 'CORP\drover$' -ConfigPath C:\ProgramData\Drover\agent.yaml -CertificateThumbprint 0123456789ABCDEF0123456789ABCDEF01234567 -OtherHosts hv2.corp.example -WhatIf
+.\Install-Drover.ps1 -Cluster prod -OtherHosts hv2.corp.example, hv3.corp.example -WhatIf
 #>
 #Requires -Version 5.1
 #Requires -RunAsAdministrator
 [CmdletBinding(SupportsShouldProcess)]
 param(
-    [Parameter(Mandatory)] [ValidatePattern('^[^\\/"\[\]:;|=,+*?<>]+\\[^\\/"\[\]:;|=,+*?<>]+$')] [string] $ServiceAccount,
-    [Parameter(Mandatory)] [string] $ConfigPath,
-    [Parameter(Mandatory)] [ValidatePattern('^[0-9A-Fa-f]{40}$')] [string] $CertificateThumbprint,
+    [ValidatePattern('^[^\\/"\[\]:;|=,+*?<>]+\\[^\\/"\[\]:;|=,+*?<>]+$')] [string] $ServiceAccount,
+    [string] $ConfigPath,
+    [ValidatePattern('^[0-9A-Fa-f]{40}$')] [string] $CertificateThumbprint,
     [securestring] $ServicePassword,
     [ValidatePattern('^[0-9A-Fa-f]{40}$')] [string] $ClientCertificateIssuer,
     [ValidatePattern('^[^*\s]+$')] [string] $ClientCertificateSubject,
@@ -80,7 +91,10 @@ param(
     [string[]] $RemoteAddress = @('LocalSubnet'),
     [string[]] $OtherHosts = @(),
     [string] $JavaHome,
-    [switch] $Start
+    [switch] $Start,
+    [ValidatePattern('^[\w.-]+$')] [string] $Cluster,
+    [ValidatePattern('^[\w.@:\[\]-]+$')] [string] $Join,
+    [switch] $Force
 )
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
@@ -92,44 +106,80 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Account.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Service.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Node.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Launcher.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
 
+if ($Cluster -and $Join) {
+    throw 'Give -Cluster on the first host, and -Join on each other one, but not both.'
+}
+$makesNode = $Cluster -or $Join
 Assert-System
 $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $isInDomain = $computer.PartOfDomain
 Assert-Login
 $fullName = Get-FullName
+if (-not $ServiceAccount) {
+    $ServiceAccount = Get-DefaultAccount
+}
 $accountSid = Get-AccountSid
 Assert-Password -Sid $accountSid
 Assert-RemoteAddress
-Assert-Certificate -FullName $fullName
-if (-not (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf')) {
-    throw "Configuration file $ConfigPath was not found. Copy $(Join-Path -Path $root -ChildPath 'conf\agent.example.yaml') there and edit it."
+$thumbprint = if ($CertificateThumbprint) { $CertificateThumbprint } else { Find-Certificate -FullName $fullName }
+if ($thumbprint) {
+    Assert-Certificate -Thumbprint $thumbprint -FullName $fullName
+}
+if (-not $ConfigPath) {
+    $ConfigPath = Join-Path -Path $dataFolder -ChildPath 'agent.yaml'
 }
 $ConfigPath = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($ConfigPath)
 if ($JavaHome) {
     Assert-JavaHome
 }
-Invoke-ServiceInstall -Option '--dry-run'
+if ($makesNode) {
+    Assert-Node
+    if (-not (Confirm-Plan -HasCertificate ([bool] $thumbprint))) {
+        return
+    }
+} elseif (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf') {
+    Invoke-ServiceInstall -Option '--dry-run'
+} else {
+    throw "Configuration file $ConfigPath was not found. Give -Cluster or -Join, which write it."
+}
 
-Enable-WinRm
-Set-Listener -FullName $fullName
-if (-not $isInDomain) {
-    Set-CertificateLogin
-}
-Grant-ServiceLogon -Sid $accountSid
-Add-ToGroup -Sid $accountSid
-Set-FirewallRule -Name $firewallRules.Agent -DisplayName 'Drover' -LocalPort $Ports
-Set-FirewallRule -Name $firewallRules.WinRm -DisplayName 'Drover: WinRM by HTTPS' -LocalPort 5986
-Set-FirewallRule -Name $firewallRules.Migration -DisplayName 'Drover: live migrations' -LocalPort 6600
-if ($isInDomain) {
-    Set-Migration
-}
-Protect-DataFolder -Sid $accountSid
-Register-EventSource
-Install-AgentService -Sid $accountSid
-if ($OtherHosts.Count -gt 0 -and $isInDomain) {
-    Test-Delegation -FullName $fullName
-}
-if ($Start -and $PSCmdlet.ShouldProcess("service $serviceName", 'start')) {
-    Start-Service -Name $serviceName
+try {
+    Enable-WinRm
+    if (-not $thumbprint) {
+        $thumbprint = New-HostCertificate -FullName $fullName
+    }
+    Set-Listener -Thumbprint $thumbprint -FullName $fullName
+    if (-not $isInDomain) {
+        Set-CertificateLogin
+    }
+    Grant-ServiceLogon -Sid $accountSid
+    Add-ToGroup -Sid $accountSid
+    Set-FirewallRule -Name $firewallRules.Agent -DisplayName 'Drover' -LocalPort $Ports
+    Set-FirewallRule -Name $firewallRules.WinRm -DisplayName 'Drover: WinRM by HTTPS' -LocalPort 5986
+    Set-FirewallRule -Name $firewallRules.Migration -DisplayName 'Drover: live migrations' -LocalPort 6600
+    if ($isInDomain) {
+        Set-Migration
+    }
+    # The keys inherit this, so it comes first.
+    Protect-DataFolder -Sid $accountSid
+    if ($makesNode) {
+        Write-Node
+    }
+    Register-EventSource
+    Install-AgentService -Sid $accountSid
+    Set-SearchPath -IsWanted $true
+    if ($OtherHosts.Count -gt 0 -and $isInDomain) {
+        Test-Delegation -FullName $fullName
+    }
+    if ($makesNode) {
+        Start-Node
+    } elseif ($Start -and $PSCmdlet.ShouldProcess("service $serviceName", 'start')) {
+        Start-Service -Name $serviceName
+    }
+} catch {
+    throw "$_`nTo go on, remove the cause and run the same command again. To go back, run Uninstall-Drover.ps1."
 }

@@ -1,11 +1,12 @@
 <#
 .SYNOPSIS
-Removes Drover's service and firewall rules from this host. Data stays unless -RemoveData is given.
+Removes Drover's service, firewall rules and entries in the PATH from this host. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
 Drain the host first (drover node drain). The agent's guard outlives the service, and pauses clustered VMs that are
 still here when the lease ends.
-The WinRM listener, live migration settings and account rights stay, because other programs may now rely on them.
+The WinRM listener and its certificate, live migration and power settings and account rights stay,
+because other programs may now rely on them.
 Safe to run again. Asks before each step, unless given -Confirm:$false.
 
 .PARAMETER RemoveData
@@ -23,6 +24,7 @@ Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
 
 # A guard keeps its lock file open. Without guests, it ends soon after the agent.
 function Wait-Guard {
@@ -57,6 +59,7 @@ foreach ($rule in $firewallRules.Values) {
         Remove-NetFirewallRule -Name $rule
     }
 }
+Set-SearchPath -IsWanted $false
 if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {
     Wait-Guard
     Remove-Item -LiteralPath $dataFolder -Recurse -Force

@@ -5,3 +5,6 @@
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Reading.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Operations.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Changing.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Vms.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Settings.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Cluster.ps1')

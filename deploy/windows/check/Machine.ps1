@@ -6,7 +6,7 @@ $thumbprint = 'A' * 40
 $issuer = 'B' * 40
 
 function New-Package {
-    foreach ($folder in "$package/bin", "$package/windows/lib", "$env:STAND_IN/System32", "$env:STAND_IN/Modules/Hyper-V") {
+    foreach ($folder in "$package/bin", "$package/windows/lib", "$env:STAND_IN/System32", "$env:STAND_IN/Modules/Hyper-V", "$env:STAND_IN/Modules/ActiveDirectory") {
         $null = [System.IO.Directory]::CreateDirectory($folder)
     }
     $scripts = Split-Path -Path $PSScriptRoot -Parent
@@ -19,13 +19,21 @@ function New-Package {
         [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))
     }
     'drover.cmd', 'prunsrv.exe' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$package/bin/$_" }
-    'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
-    Set-Content "$env:STAND_IN/Modules/Hyper-V/Hyper-V.psm1" ''
+    'powercfg.exe', 'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
+    'Hyper-V', 'ActiveDirectory' | ForEach-Object { Set-Content "$env:STAND_IN/Modules/$_/$_.psm1" '' }
+    $env:DROVER_BIN = (Resolve-Path "$scripts/../bin").Path
     $env:PSModulePath += ":$env:STAND_IN/Modules"
     $env:PATH += ":$env:STAND_IN/System32"
     $env:SystemRoot = $env:TMPDIR = $env:STAND_IN
     $env:ProgramData = Split-Path -Path $data -Parent
     $env:COMPUTERNAME, $env:USERDOMAIN, $env:USERNAME = 'HV1', 'CORP', 'alice'
+}
+
+function Reset-Directory {
+    $global:directory = @{ Computers = @{}; Accounts = @{}; RootKeys = @(); Controllers = @('dc1') }
+    foreach ($name in 'hv1', 'hv2', 'hv3') {
+        $directory.Computers[$name] = @{ DistinguishedName = "CN=$name"; 'msDS-AllowedToDelegateTo' = @(); TrustedToAuthForDelegation = $false }
+    }
 }
 
 function Reset-Machine {
@@ -57,6 +65,7 @@ function Reset-Machine {
                 DnsNameList          = @{ Unicode = 'HV1.corp.example' }, @{ Unicode = 'hv1' }
                 EnhancedKeyUsageList = @(@{ ObjectId = '1.3.6.1.5.5.7.3.1' })
                 HasPrivateKey        = $true
+                Issuer               = $issuer
                 NotAfter             = [datetime]::MaxValue
             }
         }
@@ -68,6 +77,8 @@ function Reset-Machine {
             LogicalProcessorCount = 8; MemoryCapacity = 64GB; NumaSpanningEnabled = $true
         }
         VmId         = '11111111-2222-3333-4444-555555555555'
+        Variables    = @{ Path = '%SystemRoot%;C:\Tools' }
+        Answer       = 'y'
         Rules = @{}; Acls = @{}; EventSources = @{}; Registry = @{}; Members = @()
         Logon = $null; ChangeResult = 0; IsBusy = $false; IsPlanned = $false
     }

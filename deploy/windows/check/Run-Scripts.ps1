@@ -12,6 +12,7 @@ $listenerPath = 'WSMan:\localhost\Listener\HTTPS*'
 
 function Test-Case([string] $What, [scriptblock] $Body) {
     Reset-Machine
+    Reset-Directory
     try {
         $null = & $Body
         "ok      $What"
@@ -44,6 +45,7 @@ function Read-Change {
 function Invoke-Script([string] $Name, [hashtable] $Arguments) {
     $shell = [powershell]::Create('CurrentRunspace').AddCommand("$package/windows/$Name.ps1").AddParameters($Arguments)
     $shell.Commands.Commands[0].MergeMyResults('Warning', 'Output')
+    $shell.Commands.Commands[0].MergeMyResults('Information', 'Output')
     $shell.Invoke()
 }
 
@@ -103,6 +105,59 @@ Test-Case 'the installer prepares a host in a domain' {
     Assert-Equal ($machine.Logon.StartName, ($null -eq $machine.Logon.StartPassword)) 'CORP\drover$; True'
     Assert-Like (Read-Change) '*set access; event source Drover; install service; set logon; start drover-agent'
     Assert-Like $said '*Missing: Microsoft Virtual System Migration Service/hv2.corp.example, Microsoft*Service/hv2'
+}
+
+Test-Case 'drover is on the PATH once, and the others keep their variables' {
+    Install
+    Install
+    Assert-Equal $machine.Variables['Path', 'PSModulePath'] "%SystemRoot%;C:\Tools;$package/bin; $package/windows"
+    Uninstall
+    Assert-Equal $machine.Variables['Path', 'PSModulePath'] '%SystemRoot%;C:\Tools; '
+}
+
+Test-Case 'it takes a certificate that the host trusts, and otherwise makes one' {
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal ($machine.WSMan[$listenerPath].CertificateThumbprint, $machine.Logon.StartName) "$thumbprint; CORP\drover`$"
+    $machine.Certificates.Remove("Cert:\LocalMachine\Root\$issuer")
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Like (Read-Change) '*new certificate; trust certificate; remove*; new Listener*'
+    Assert-Equal $machine.WSMan[$listenerPath].CertificateThumbprint ('D' * 40)
+}
+
+Test-Case 'a new node changes nothing with -WhatIf, after a no, or if drover objects' {
+    Remove-Item -LiteralPath "$data/agent.yaml"
+    Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; WhatIf = $true }
+    $machine.Answer = 'n'
+    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod' }) 'The smoke test*records in*This will:*leave every VM as it is'
+    Assert-Failure { Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; Ports = 1, 2 } } '*cannot become a node*five different numbers*'
+    Assert-Equal (@(Read-Change) + (Test-Path "$data/agent.yaml")) 'False'
+}
+
+Test-Case 'a failure half-way says how to go on or back' {
+    Remove-Item -LiteralPath "$data/agent.yaml"
+    Assert-Failure { Invoke-Script 'Install-Drover' @{ Join = 'half-a-token' } } '*token is not valid*run the same command again*Uninstall-Drover.ps1*'
+}
+
+function Initialize-Domain([string[]] $Names, [hashtable] $Options = @{}) {
+    Invoke-Script 'Initialize-DroverDomain' ($Options + @{ Hosts = $Names | ForEach-Object { "$_.corp.example" }; FileServer = 'fs.corp.example' })
+}
+
+Test-Case 'the domain gets the account and the delegation, and later only what is missing' {
+    Initialize-Domain hv1, hv2 @{ WhatIf = $true }
+    Assert-Equal (Read-Change) ''
+    Initialize-Domain hv1, hv2
+    Assert-Equal (Read-Change) 'delegate CN=hv1; delegate CN=hv2; root key; new account drover'
+    Assert-Like $directory.Computers.hv1['msDS-AllowedToDelegateTo'] '*Migration Service/hv2.corp.example*cifs/fs.corp.example*'
+    Initialize-Domain hv1, hv2
+    Assert-Equal (Read-Change) ''
+    Initialize-Domain hv2, hv3
+    Assert-Equal $directory.Accounts.drover.PrincipalsAllowedToRetrieveManagedPassword 'CN=hv1; CN=hv2; CN=hv3'
+}
+
+Test-Case 'with several domain controllers, a new root key has to be waited for' {
+    $directory.Controllers += 'dc2'
+    1..2 | ForEach-Object { Assert-Failure { Initialize-Domain hv1, hv2 } '*only after 10 hours*' }
+    Assert-Equal ($directory.RootKeys.Count, $directory.Accounts.Count) '1; 0'
 }
 
 Test-Case 'it passes paths with spaces, "&" and a trailing backslash whole, and keeps JAVA_HOME' {

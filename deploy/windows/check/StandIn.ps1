@@ -27,6 +27,19 @@ class EventLogStandIn {
 class EnvironmentStandIn {
     static [bool] $Is64BitProcess
     static [object] $OSVersion
+    static [void] SetEnvironmentVariable([string] $name, [string] $value, [System.EnvironmentVariableTarget] $target) {
+        $global:machine.Variables[$name] = $value
+    }
+}
+
+# One object is the registry, its hive and the key of the machine's environment.
+class RegistryStandIn {
+    static [RegistryStandIn] $LocalMachine = [RegistryStandIn]::new()
+    [RegistryStandIn] OpenSubKey([string] $name, [bool] $writable) { return $this }
+    [string] GetValue([string] $name, [string] $default, [Microsoft.Win32.RegistryValueOptions] $options) {
+        return $global:machine.Variables[$name] ?? $default
+    }
+    [void] SetValue([string] $name, [string] $value, [Microsoft.Win32.RegistryValueKind] $kind) { $global:machine.Variables[$name] = $value }
 }
 
 class WindowsIdentityStandIn {
@@ -47,12 +60,15 @@ $typeStandIns = @{
     'System.Diagnostics.EventLog'                     = 'EventLogStandIn'
     'System.Security.Principal.WindowsIdentity'       = 'WindowsIdentityStandIn'
     'System.Environment'                              = 'EnvironmentStandIn'
+    'Microsoft.Win32.Registry'                        = 'RegistryStandIn'
     'adsisearcher'                                    = 'AdsiSearcherStandIn'
 }
 
 function Add-Change([string] $What) { [System.IO.File]::AppendAllText("$env:STAND_IN/changes", "$What`n") }
 
 function Start-Sleep([int] $Seconds, [int] $Milliseconds) {}
+
+function Read-Host([string] $Prompt) { $machine.Answer }
 
 # Services
 
@@ -74,6 +90,7 @@ function Start-Service([Parameter(Mandatory)] [string] $Name) {
     if ((Get-Service -Name $Name).Status -ne 'Running') {
         $machine.Services[$Name].Status = 'Running'
         Add-Change "start $Name"
+        if ($Name -eq 'drover-agent' -and $env:EMULATED_HOSTS) { $null = & "$package/bin/prunsrv.exe" '//ES//drover-agent' }
     }
 }
 
@@ -156,8 +173,30 @@ function Get-Item {
     [pscustomobject] @{ Value = $machine.WSMan[$Matches[1]][$Matches[2]] }
 }
 
+function Get-Certificate([string] $Path) {
+    [pscustomobject] ($machine.Certificates[$Path] + @{ Thumbprint = $Path.Split('\')[-1] }) | Add-Member -PassThru ScriptMethod Verify {
+        $machine.Certificates.ContainsKey("Cert:\LocalMachine\Root\$($this.Issuer)")
+    }
+}
+
+function New-SelfSignedCertificate([string[]] $DnsName, [Parameter(Mandatory)] [string] $CertStoreLocation, [datetime] $NotAfter) {
+    $new = 'D' * 40
+    $machine.Certificates.Add("$CertStoreLocation\$new", @{
+            DnsNameList = @($DnsName | ForEach-Object { @{ Unicode = $_ } }); EnhancedKeyUsageList = @(); HasPrivateKey = $true
+            NotAfter = $NotAfter; Issuer = $new; RawData = [System.Text.Encoding]::ASCII.GetBytes($new)
+        })
+    Add-Change 'new certificate'
+    Get-Certificate "$CertStoreLocation\$new"
+}
+
+function Import-Certificate([Parameter(Mandatory)] [string] $FilePath, [Parameter(Mandatory)] [string] $CertStoreLocation) {
+    $machine.Certificates["$CertStoreLocation\$([System.IO.File]::ReadAllText($FilePath))"] = @{}
+    Add-Change 'trust certificate'
+}
+
 function Get-ChildItem {
     [CmdletBinding()] param([string] $Path, [string] $LiteralPath, [string] $Filter, [switch] $Recurse)
+    if ($Path -like 'Cert:*') { return @($machine.Certificates.Keys) -like "$Path\*" | ForEach-Object { Get-Certificate $_ } }
     if ($Path -notlike 'WSMan:*') { return Microsoft.PowerShell.Management\Get-ChildItem @PSBoundParameters }
     Assert-WinRm
     foreach ($key in @($machine.WSMan.Keys) -like "$Path\*") {
@@ -203,6 +242,43 @@ function Remove-Item {
 function Get-ItemProperty {
     [CmdletBinding()] param([string] $Path, [string] $Name)
     $machine.Registry.ContainsKey($Name) ? [pscustomobject] $machine.Registry : (Write-Error "There is no value $Name.")
+}
+
+# Active Directory. Its state is in $directory.
+
+function Get-ADComputer([Parameter(Mandatory)] [string] $Identity, [string] $Server, [string[]] $Properties) {
+    $global:directory.Computers[$Identity] ?? $(throw "Cannot find an object with identity '$Identity'.")
+}
+
+function Set-ADComputer([Parameter(Mandatory)] $Identity, [string] $Server, [hashtable] $Add) {
+    $Add.Keys | ForEach-Object { $Identity[$_] += $Add[$_] }
+    Add-Change "delegate $($Identity.DistinguishedName)"
+}
+
+function Set-ADAccountControl([Parameter(Mandatory)] $Identity, [string] $Server, [bool] $TrustedToAuthForDelegation) {
+    $Identity.TrustedToAuthForDelegation = $TrustedToAuthForDelegation
+}
+
+function Get-ADDomainController([Parameter(Mandatory)] [string] $Filter) { $global:directory.Controllers }
+
+function Get-KdsRootKey { $global:directory.RootKeys }
+
+function Add-KdsRootKey([datetime] $EffectiveTime = (Get-Date), [switch] $EffectiveImmediately) {
+    $global:directory.RootKeys += @{ EffectiveTime = $EffectiveTime }
+    Add-Change 'root key'
+}
+
+function Get-ADServiceAccount([Parameter(Mandatory)] [string] $Filter, [string[]] $Properties) { $global:directory.Accounts[$Filter.Split("'")[1]] }
+
+function New-ADServiceAccount([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $DNSHostName, [string[]] $PrincipalsAllowedToRetrieveManagedPassword) {
+    if (-not ($global:directory.RootKeys | Where-Object { $_.EffectiveTime -le (Get-Date).AddHours(-10) })) { throw 'Key does not exist.' }
+    $global:directory.Accounts.Add($Name, [hashtable] $PSBoundParameters)
+    Add-Change "new account $Name"
+}
+
+function Set-ADServiceAccount([Parameter(Mandatory)] [string] $Identity, [string[]] $PrincipalsAllowedToRetrieveManagedPassword) {
+    $global:directory.Accounts[$Identity].PrincipalsAllowedToRetrieveManagedPassword = $PrincipalsAllowedToRetrieveManagedPassword
+    Add-Change "set account $Identity"
 }
 
 # Hyper-V

@@ -19,6 +19,8 @@ case $name$line in
         echo 'install service' >>"$STAND_IN/changes"
         ;;
     'drover.cmd --make-archive') ;;
+    'drover.cmd '* | 'prunsrv.exe //ES//drover-agent') exec "$DROVER_BIN/../windows/check/emulated-host" "${@//\"/}" ;;
+    'powercfg.exe /change standby-timeout-ac 0' | 'powercfg.exe /hibernate off') echo "power $1" >>"$STAND_IN/changes" ;;
     'prunsrv.exe //DS//drover-agent') rm "$STAND_IN/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
     'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$STAND_IN/rights.inf" "$3" ;;
     'secedit.exe /configure /db '*' /cfg '*' /areas USER_RIGHTS')

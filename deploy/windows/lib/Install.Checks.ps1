@@ -44,12 +44,18 @@ function Assert-System {
     }
 }
 
+# A local administrator's own domain is the computer.
+function Get-DefaultAccount {
+    $domain = if ($env:USERDOMAIN -ne $env:COMPUTERNAME) { $env:USERDOMAIN } else { $computer.Domain }
+    "$domain\drover`$"
+}
+
 function Get-AccountSid {
     try {
         $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
         $account.Translate([System.Security.Principal.SecurityIdentifier]).Value
     } catch {
-        throw "The account $ServiceAccount was not found. Check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
+        throw "The account $ServiceAccount was not found. Have a domain administrator run Initialize-DroverDomain.ps1, or check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
     }
 }
 
@@ -71,28 +77,44 @@ function Assert-RemoteAddress {
     }
 }
 
-function Assert-Certificate {
+# Returns the thumbprint of the certificate for WinRM that lasts longest, if the host has any that it trusts.
+function Find-Certificate {
     param([string] $FullName)
 
-    $path = "Cert:\LocalMachine\My\$CertificateThumbprint"
+    foreach ($certificate in (Get-ChildItem -Path 'Cert:\LocalMachine\My' | Sort-Object -Property 'NotAfter' -Descending)) {
+        try {
+            Assert-Certificate -Thumbprint $certificate.Thumbprint -FullName $FullName
+        } catch {
+            continue
+        }
+        if ($certificate.Verify()) {
+            return $certificate.Thumbprint
+        }
+    }
+}
+
+function Assert-Certificate {
+    param([string] $Thumbprint, [string] $FullName)
+
+    $path = "Cert:\LocalMachine\My\$Thumbprint"
     if (-not (Test-Path -LiteralPath $path)) {
-        throw "Certificate $CertificateThumbprint is not in LocalMachine\My. Import it with its private key, or pass another thumbprint."
+        throw "Certificate $Thumbprint is not in LocalMachine\My. Import it with its private key, or pass another thumbprint."
     }
     $certificate = Get-Item -LiteralPath $path
     $names = @($certificate.DnsNameList | ForEach-Object { $_.Unicode.ToLowerInvariant() })
     if ($FullName -notin $names) {
-        throw "Certificate $CertificateThumbprint is for $($names -join ', '), but the other hosts connect to $FullName. Get a certificate with that subject alternative name."
+        throw "Certificate $Thumbprint is for $($names -join ', '), but the other hosts connect to $FullName. Get a certificate with that subject alternative name."
     }
     if (-not $certificate.HasPrivateKey) {
-        throw "Certificate $CertificateThumbprint has no private key here. Import it with its key (a .pfx file)."
+        throw "Certificate $Thumbprint has no private key here. Import it with its key (a .pfx file)."
     }
     # A certificate that lists no purpose serves all of them.
     $purposes = @($certificate.EnhancedKeyUsageList | ForEach-Object { $_.ObjectId })
     if ($purposes.Count -gt 0 -and '1.3.6.1.5.5.7.3.1' -notin $purposes) {
-        throw "Certificate $CertificateThumbprint is not for server authentication, which WinRM requires. Get one that is."
+        throw "Certificate $Thumbprint is not for server authentication, which WinRM requires. Get one that is."
     }
     if ($certificate.NotAfter -lt (Get-Date)) {
-        throw "Certificate $CertificateThumbprint has expired. Get a new one and pass its thumbprint."
+        throw "Certificate $Thumbprint has expired. Get a new one and pass its thumbprint."
     }
 }
 
@@ -131,6 +153,6 @@ function Test-Delegation {
     $missing = @($wanted | Where-Object { $_ -notin $granted })
     $anyProtocol = Test-ProtocolTransition -Account $found
     if ($missing.Count -gt 0 -or -not $anyProtocol) {
-        Write-Warning "VMs cannot be moved from here yet: a domain administrator must run the delegation script. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
+        Write-Warning "VMs cannot be moved from here yet: a domain administrator must run Initialize-DroverDomain.ps1. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
     }
 }

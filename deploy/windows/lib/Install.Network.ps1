@@ -45,18 +45,38 @@ function Set-CertificateLogin {
     }
 }
 
-function Set-Listener {
+# Only the agent of this host talks to its WinRM, so only this host has to trust the certificate. It can sign no other.
+function New-HostCertificate {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $FullName)
 
+    if (-not $PSCmdlet.ShouldProcess($FullName, 'create a self-signed certificate, and trust it on this host')) {
+        return '(new)'
+    }
+    $names = $FullName, $computer.DNSHostName
+    $certificate = New-SelfSignedCertificate -DnsName $names -CertStoreLocation 'Cert:\LocalMachine\My' -NotAfter (Get-Date).AddYears(10)
+    $file = [System.IO.Path]::GetTempFileName()
+    try {
+        [System.IO.File]::WriteAllBytes($file, $certificate.RawData)
+        Import-Certificate -FilePath $file -CertStoreLocation 'Cert:\LocalMachine\Root' | Out-Null
+    } finally {
+        Remove-Item -LiteralPath $file
+    }
+    $certificate.Thumbprint
+}
+
+function Set-Listener {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Thumbprint, [string] $FullName)
+
     # Ask before reading, because even a read of the WSMan drive tries to start a stopped WinRM.
-    if (-not $PSCmdlet.ShouldProcess("WinRM listener for HTTPS, $FullName", "use certificate $CertificateThumbprint")) {
+    if (-not $PSCmdlet.ShouldProcess("WinRM listener for HTTPS, $FullName", "use certificate $Thumbprint")) {
         return
     }
     $isListening = $false
     foreach ($listener in @(Get-ChildItem -Path 'WSMan:\localhost\Listener' | Where-Object { $_.Keys -contains 'Transport=HTTPS' })) {
         $path = "WSMan:\localhost\Listener\$($listener.Name)"
-        if (((Get-Item -Path "$path\CertificateThumbprint").Value -replace '\s', '') -eq $CertificateThumbprint) {
+        if (((Get-Item -Path "$path\CertificateThumbprint").Value -replace '\s', '') -eq $Thumbprint) {
             $isListening = $true
         } else {
             Remove-Item -Path $path -Recurse
@@ -68,7 +88,7 @@ function Set-Listener {
             Transport             = 'HTTPS'
             Address               = '*'
             HostName              = $FullName
-            CertificateThumbPrint = $CertificateThumbprint
+            CertificateThumbPrint = $Thumbprint
             Force                 = $true
         }
         New-Item @parameters | Out-Null

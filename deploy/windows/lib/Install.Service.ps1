@@ -4,31 +4,12 @@
 function Invoke-ServiceInstall {
     param([string[]] $Option = @())
 
-    # The launcher is a batch file. PowerShell quotes only arguments with spaces, and cmd.exe would end a path at "&".
     $arguments = @('service', 'install', '--config', """$ConfigPath""")
-    $launcher = Join-Path -Path $root -ChildPath 'bin\drover.cmd'
-    $ownJavaHome = $env:JAVA_HOME
-    try {
-        if ($JavaHome) {
-            # A trailing backslash would escape the closing quote.
-            $env:JAVA_HOME = $JavaHome.TrimEnd('\')
-            $arguments += '--java-home', """$env:JAVA_HOME"""
-        }
-        # In a remote session, whatever a program writes to its error stream would otherwise end the script.
-        $ErrorActionPreference = 'Continue'
-        if ($Option -notcontains '--dry-run') {
-            # Commands work without their class archive, only more slowly.
-            & $launcher '--make-archive' | Out-Null
-        }
-        & $launcher @arguments @Option | Out-Null
-    } catch {
-        throw "$launcher could not be run. Unpack the whole zip, and run this script from its folder windows. $_"
-    } finally {
-        $env:JAVA_HOME = $ownJavaHome
+    if ($JavaHome) {
+        # A trailing backslash would escape the closing quote.
+        $arguments += '--java-home', """$($JavaHome.TrimEnd('\'))"""
     }
-    if ($LASTEXITCODE -ne 0) {
-        throw "The service cannot be installed (drover exited with $LASTEXITCODE; see its message above)."
-    }
+    Invoke-Drover -Argument ($arguments + $Option) -JavaHome $JavaHome -Failure 'The service cannot be installed' | Out-Null
 }
 
 function Install-AgentService {
@@ -38,6 +19,8 @@ function Install-AgentService {
     if (-not $PSCmdlet.ShouldProcess("service $serviceName", "install or update, to run as $ServiceAccount")) {
         return
     }
+    # Commands work without their class archive, only more slowly.
+    Invoke-Drover -Argument '--make-archive' -JavaHome $JavaHome | Out-Null
     Invoke-ServiceInstall
     # Pass the password through CIM because other users can read command lines.
     # A managed account needs null, and SYSTEM, LocalService and NetworkService need an empty string.

@@ -1,4 +1,4 @@
-# Paths and names that Install-Drover.ps1 and Uninstall-Drover.ps1 must agree on.
+# Paths and names that the scripts must agree on.
 
 $root = Split-Path -Path (Split-Path -Path $PSScriptRoot -Parent) -Parent
 $procrun = Join-Path -Path $root -ChildPath 'bin\prunsrv.exe'

@@ -7,12 +7,14 @@ namespace Drover
 {
     public static class AgentTrust
     {
-        // Accepts agents' certificates from these authorities only. As everywhere in Drover, host names do not count.
+        // Accepts agents' certificates from these authorities, whatever their host names, as everywhere in Drover. A page
+        // may also show the organisation's certificate, which the system has checked with its name.
         public static RemoteCertificateValidationCallback Of(X509Certificate2Collection authorities)
         {
             return (sender, presented, sent, errors) =>
             {
                 if (presented == null) return false;
+                if (errors == SslPolicyErrors.None) return true;
                 var certificate = new X509Certificate2(presented);
                 using (var chain = new X509Chain())
                 {

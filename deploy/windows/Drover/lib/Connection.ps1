@@ -2,20 +2,31 @@
 
 $script:connection = $null
 
+function Get-DefaultCredentialFile {
+    $own = "$env:ProgramData\Drover\data\tls\admin.pem"
+    if ($env:DROVER_CREDENTIALS) {
+        $env:DROVER_CREDENTIALS
+    } elseif (Test-Path -LiteralPath $own -ErrorAction SilentlyContinue) {
+        $own
+    }
+}
+
 function Connect-DroverCluster {
     <#
     .SYNOPSIS
     Chooses the cluster that the other commands of this session talk to.
 
     .DESCRIPTION
-    Without it, they ask the agent of this host at port 7480, with the file in DROVER_CREDENTIALS if that is set.
+    Without it, they ask the agent of this host at port 7480, with the file in DROVER_CREDENTIALS, or else as this
+    host's administrator.
     Other hosts reach an agent only if "http" in its configuration lets them.
 
     .PARAMETER Agent
     Agents as NAME, NAME:PORT or a URL. The port is that of HTTP, by default 7480. If one fails, the next is asked.
 
     .PARAMETER CredentialFile
-    For a closed cluster: the file that "drover certs issue" has written. Default: DROVER_CREDENTIALS.
+    For a closed cluster: the file that "drover certs issue" has written. Default: DROVER_CREDENTIALS, or this host's
+    admin.pem if you may read it.
 
     .PARAMETER Certificate
     Instead of that file, a certificate with its key, such as one from Cert:\CurrentUser\My.
@@ -33,7 +44,7 @@ function Connect-DroverCluster {
     [OutputType('Drover.Cluster')]
     param(
         [Parameter(Position = 0)] [ValidateNotNullOrEmpty()] [string[]] $Agent = @('127.0.0.1', [Net.Dns]::GetHostName()),
-        [Parameter(ParameterSetName = 'File')] [string] $CredentialFile = $env:DROVER_CREDENTIALS,
+        [Parameter(ParameterSetName = 'File')] [string] $CredentialFile = (Get-DefaultCredentialFile),
         [Parameter(ParameterSetName = 'Store', Mandatory)]
         [System.Security.Cryptography.X509Certificates.X509Certificate2] $Certificate,
         [Parameter(ParameterSetName = 'Store', Mandatory)] [string] $AuthorityFile,

@@ -20,17 +20,22 @@ function Invoke-Change {
     try {
         $answer = Invoke-Method -Method $Method -Request $Request
         foreach ($blocked in $answer.plan.blocked) {
-            Write-Warning -Message ("$($blocked.vm) cannot move: $($blocked.reason). $($blocked.remedy)" -replace '\p{Cc}', ' ')
+            Write-Warning -Message (ConvertTo-Harmless -Text "$($blocked.vm) cannot move: $($blocked.reason). $($blocked.remedy)")
+        }
+        foreach ($text in (@($answer.effects) + @($answer.notes) | Where-Object { $_ })) {
+            Write-Information -MessageData (ConvertTo-Harmless -Text $text) -InformationAction 'Continue'
         }
         if (-not $isReal) {
             foreach ($objection in $answer.report.objections) {
-                Write-Warning -Message ("$($objection.vm): $($objection.text). $($objection.remedy)" -replace '\p{Cc}', ' ')
+                Write-Warning -Message (ConvertTo-Harmless -Text "$($objection.vm): $($objection.text). $($objection.remedy)")
             }
             foreach ($move in $answer.plan.moves) {
                 ConvertTo-DroverObject -Message $move -Type 'Move'
             }
         } elseif ($answer.operation.id) {
             Write-Operation -Operation $answer.operation -Wait $Wait
+        } elseif ($answer.vm) {
+            ConvertTo-DroverObject -Message $answer.vm -Type 'VM'
         }
     } catch {
         $Caller.WriteError($_)
@@ -46,7 +51,7 @@ function Write-Operation {
         $all = @($Operation.steps).Count
         $open = @($Operation.steps | Where-Object { $_.state -eq 'Waiting' -or $_.state -eq 'Running' })
         $done = $all - $open.Count
-        $status = "$done of $all VMs. $($open[0].vm) $($open[0].message)" -replace '\p{Cc}', ' '
+        $status = ConvertTo-Harmless -Text "$done of $all VMs. $($open[0].vm) $($open[0].message)"
         Write-Progress -Activity $activity -Status $status -PercentComplete (100 * $done / [Math]::Max(1, $all))
         Start-Sleep -Milliseconds 300
         $Operation = (Invoke-Method -Method 'GetOperation' -Request @{ id = $Operation.id }).operation

@@ -1,16 +1,34 @@
 # The commands that only read.
 
-# Gives a message of the API the names, times and type that PowerShell expects, and disarms terminal codes.
+# Disarms terminal codes.
+function ConvertTo-Harmless {
+    param([string] $Text)
+
+    $Text -replace '\p{Cc}', ' '
+}
+
+# Makes a call whose failure ends the caller.
+function Invoke-Query {
+    param([System.Management.Automation.PSCmdlet] $Caller, [string] $Method, [hashtable] $Request = @{})
+
+    try {
+        Invoke-Method -Method $Method -Request $Request
+    } catch {
+        $Caller.ThrowTerminatingError($_)
+    }
+}
+
+# Makes one object of messages of the API, with the names, times and type that PowerShell expects.
 function ConvertTo-DroverObject {
-    param([object] $Message, [string] $Type)
+    param([object[]] $Message, [string] $Type)
 
     $fields = [ordered] @{ PSTypeName = "Drover.$Type" }
-    foreach ($property in $Message.PSObject.Properties) {
+    foreach ($property in ($Message | ForEach-Object { $_.PSObject.Properties })) {
         $value = $property.Value
         if ($property.Name -cmatch '^(at|since|deadline)$|(At|Until)$') {
             $value = ([datetime] $value).ToLocalTime()
         } elseif ($value -is [string]) {
-            $value = $value -replace '\p{Cc}', ' '
+            $value = ConvertTo-Harmless -Text $value
         }
         $fields[$property.Name.Substring(0, 1).ToUpperInvariant() + $property.Name.Substring(1)] = $value
     }
@@ -39,7 +57,7 @@ function Select-Named {
     foreach ($each in $Pattern) {
         $found = @($Item | Where-Object { $_.name -eq $each -or $_.name -like $each })
         if ($found.Count -eq 0 -and -not [WildcardPattern]::ContainsWildcardCharacters($each)) {
-            $Caller.WriteError((New-Failure -Message "There is no '$each'. Get-Drover$Type lists all." -Kind 'Usage'))
+            $Caller.WriteError((New-Failure -Message "There is no '$each'. $($Caller.MyInvocation.MyCommand.Name) lists all." -Kind 'Usage'))
         }
         foreach ($one in $found) {
             ConvertTo-DroverObject -Message $one -Type $Type
@@ -50,7 +68,7 @@ function Select-Named {
 function Get-DroverCluster {
     <#
     .SYNOPSIS
-    Shows the cluster's health, coordinator, quorum and problems.
+    Shows the cluster's health, coordinator, quorum and problems, and what to do about them.
 
     .EXAMPLE
     (Get-DroverCluster).Health -eq 'Healthy'
@@ -59,11 +77,7 @@ function Get-DroverCluster {
     [OutputType('Drover.Cluster')]
     param()
 
-    try {
-        $status = Invoke-Method -Method 'GetStatus' -Request @{ pageSize = 1 }
-    } catch {
-        $PSCmdlet.ThrowTerminatingError($_)
-    }
+    $status = Invoke-Query -Caller $PSCmdlet -Method 'GetStatus' -Request @{ pageSize = 1 }
     [pscustomobject] @{
         PSTypeName  = 'Drover.Cluster'
         Name        = $status.cluster
@@ -71,6 +85,7 @@ function Get-DroverCluster {
         Coordinator = $status.coordinator
         Quorum      = $status.quorum.text
         Problems    = @($status.problems -replace '\p{Cc}', ' ')
+        ToDo        = @($status.toDo | Where-Object { $_ } | ForEach-Object { ConvertTo-Harmless -Text $_ })
     }
 }
 
@@ -110,7 +125,7 @@ function Get-DroverVM {
     Names, with or without wildcards. Default: all.
 
     .PARAMETER Node
-    Only the VMs on this node: a name, or nodes from the pipeline.
+    Only the VMs on this node: a name, or nodes from the pipeline. VMs of Get-VM from the pipeline stand for themselves.
 
     .EXAMPLE
     Get-DroverNode hv1 | Get-DroverVM sql*
@@ -131,6 +146,9 @@ function Get-DroverVM {
         $vms = @(Select-Named -Item $all -Pattern $Name -Type 'VM' -Caller $PSCmdlet)
     }
     process {
+        if ($Node.VMName) {
+            return $vms | Where-Object { $_.Name -eq $Node.VMName }
+        }
         $owner = @($Node | ForEach-Object { if ($_ -is [string]) { $_ } else { $_.Name } })
         $vms | Where-Object { $null -eq $Node -or $owner -contains $_.Node }
     }
@@ -214,11 +232,7 @@ function Get-DroverEvent {
     if ($Severity) {
         $request.leastSeverity = @{ Info = 'Info'; Warning = 'Warning'; Error = 'Error' }[$Severity]
     }
-    try {
-        $answer = Invoke-Method -Method 'ListEvents' -Request $request
-    } catch {
-        $PSCmdlet.ThrowTerminatingError($_)
-    }
+    $answer = Invoke-Query -Caller $PSCmdlet -Method 'ListEvents' -Request $request
     if ($answer.silentNodes) {
         Write-Warning -Message "The events of these nodes are missing: $($answer.silentNodes -join ', ')"
     }

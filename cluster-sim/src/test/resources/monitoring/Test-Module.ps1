@@ -65,9 +65,48 @@ Assert-Like 'after the dry run' (Get-DroverVM vm2).Desired 'Running'
 Assert-Like 'stop' (Get-DroverVM vm2 | Stop-DroverVM -TurnOff).State 'Completed'
 Assert-Like 'start' (Get-DroverVM | Where-Object Desired -eq Off | Start-DroverVM).Vm 'vm2'
 
+# Adding, changing and removing VMs. The object has the properties of Get-VM's.
+$hyperV = [pscustomobject] @{ Name = 'vm2'; VMName = 'vm2'; ComputerName = 'NODE1'; Id = [guid]::NewGuid() }
+$null = Connect-DroverCluster $agents -CredentialFile "$Folder/admin.pem"
+Assert-Like 'VM of Get-VM' ($hyperV | Get-DroverVM).Name 'vm2'
+Assert-Like 'setting' ($hyperV | Set-DroverVM -Setting @{ priority = 'high'; preferredOwners = 'node1', 'node3' }).Priority 'High'
+Assert-Like 'present value' (Get-DroverSetting preferredOwners -VM vm2).Value 'node1,node3'
+$hyperV.ComputerName = (Get-DroverVM vm2).Node.ToUpper()
+$hyperV | Remove-DroverVM
+Assert-Like 'outside' (Find-DroverVM | Where-Object Clustered -eq $false | Out-String -Width 200) '*BestCare*vm2*Running*False*'
+Assert-Like 'added' ($hyperV | Add-DroverVM -Care protected).Name 'vm2'
+
+# Rules, racks and settings. A dry run says what the cluster would do.
+Add-DroverRule pair separate vm1, vm2
+Assert-Like 'replacement' (Add-DroverRule pair Together vm1, vm2 -WhatIf 6>&1) '*in place of*'
+Assert-Like 'rules' (Get-DroverRule | Out-String -Width 200) '*pair*Separate*vm1, vm2*'
+Get-DroverRule | Remove-DroverRule
+Set-DroverRack r1 node1, node2, node3 -Site north
+Assert-Like 'racks' (Get-DroverRack | Out-String -Width 200) '*r1*north*node1, node2*'
+Get-DroverRack | Remove-DroverRack
+Set-DroverCluster @{ migrationBandwidth = '1GiB' }
+Assert-Like 'settings' (Get-DroverSetting migrationB*).Value '1GiB'
+Assert-Like 'backup' (Backup-DroverCluster "$Folder/lab.backup" | Get-Content) '# Drover backup*migrationBandwidth*'
+
+# The cluster as a whole.
+Disable-DroverFailover -For 0:30
+Assert-Like 'advice' (Get-DroverCluster).ToDo '*drover arm*'
+Enable-DroverFailover
+Assert-Like 'capacity' (Get-DroverCapacity).ToleratedByQuorum '1'
+Assert-Like 'no incident' @(Get-DroverIncident -Before (Get-Date).AddDays(-1)).Count '0'
+Assert-Like 'no run' @(Get-DroverMaintenance).Count '0'
+Assert-Like 'pause' (Get-Failure { Suspend-DroverMaintenance }) '*no maintenance run*'
+Assert-Like 'cancel' (Get-Failure { Stop-DroverMaintenance }) '*no maintenance run*'
+Assert-Like 'evacuation' (Clear-DroverNode (Get-DroverVM vm1).Node -WhatIf).Vm '*vm1*'
+$null = Optimize-DroverCluster -WhatIf
+foreach ($clear in 'Clear-DroverQuarantine', 'Clear-DroverFault') {
+    Assert-Like $clear (Get-Failure { & $clear node9 }) '*node9*'
+}
+Assert-Like 'cancellation' (Get-Failure { Stop-DroverOperation 9-9 }) '*9-9*'
+
 # History.
 Assert-Like 'operations' (Get-DroverOperation | Out-String -Width 200) '*Start*vm2*Completed*Drain*node1*'
-$events = Get-DroverEvent -Newest 50
+$events = Get-DroverEvent -Newest 200
 Assert-Like 'events' ($events | Out-String -Width 200) '*Time*Severity*operator*'
 Assert-Like 'times' $events[0].At.Kind 'Local'
 Assert-Like 'events of a VM' (Get-DroverEvent 1 -VM vm1 -After (Get-Date).AddHours(-1)).Subject 'vm1'

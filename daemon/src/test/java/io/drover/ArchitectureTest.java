@@ -104,7 +104,7 @@ class ArchitectureTest {
                 imports("hypervisor.absent..", "hypervisor", "model.."),
                 imports("hypervisor.qemu..", "tls", "platform.files", "hypervisor", "model..", "config"),
                 imports("hypervisor.simulated..", "hypervisor", "model..", "config"),
-                imports("hyperv", "hyperv..", "hypervisor", "model..", "config"),
+                imports("hyperv", "hyperv..", "hypervisor", "model..", "config", "tls"),
                 imports("hyperv.wsman", "platform.remote"),
                 imports("hyperv.setup", "config"),
                 imports("node..", "coordination", "hypervisor", "engine..", "model.."),
@@ -156,7 +156,17 @@ class ArchitectureTest {
                         "proto.."),
                 imports("api.json..", "proto.."),
                 imports("api.backup..", "platform.files", "proto.."),
-                imports("cli..", "api.backup", "api.json", "tls", "config", "platform..", "model..", "proto.."));
+                imports("api.maintenance..", "model..", "proto.."),
+                imports(
+                        "cli..",
+                        "api.backup",
+                        "api.json",
+                        "api.maintenance",
+                        "tls",
+                        "config",
+                        "platform..",
+                        "model..",
+                        "proto.."));
     }
 
     @ParameterizedTest(name = "{0} imports only {1}")

@@ -17,6 +17,7 @@ import io.drover.config.SubnetText;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
 import io.drover.proto.v1.Backup;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertifiedKey;
@@ -40,7 +41,8 @@ class ParserPropertiesTest {
 
     @Test
     void pem() {
-        CertifiedKey root = CertificateAuthority.create("test", Instant.EPOCH).root();
+        CertifiedKey root = CertificateAuthority.create("test", AuthorityNames.LOCAL, Instant.EPOCH)
+                .root();
         passesOrIsRefused(Pem.format(root.chain()), GeneralSecurityException.class, text -> {
             var read = Pem.certificates(text);
             assertThat(Pem.certificates(Pem.format(read))).isEqualTo(read);

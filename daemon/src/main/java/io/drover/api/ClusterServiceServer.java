@@ -3,18 +3,26 @@ package io.drover.api;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
+import io.drover.api.backup.BackupFile;
+import io.drover.api.maintenance.Interruption;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.GetBackupResponse;
 import io.drover.proto.v1.GetOperationResponse;
 import io.drover.proto.v1.GetQuorumResponse;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.proto.v1.ListOperationsResponse;
+import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.PauseMaintenanceResponse;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.SetMaintenanceRequest;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.SetVmResponse;
 import io.drover.proto.v1.WatchEventsResponse;
@@ -59,6 +67,18 @@ public final class ClusterServiceServer implements BindableService {
                 request -> discovery.discover(request.getNode()).thenApply(VmDiscovery.Found::response));
         coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
         coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
+        coordinate(
+                ClusterServiceGrpc.getPauseMaintenanceMethod(),
+                request -> interrupt(request.getContext(), Interruption::pause)
+                        .thenApply(effect -> PauseMaintenanceResponse.newBuilder()
+                                .addEffects(effect)
+                                .build()));
+        coordinate(
+                ClusterServiceGrpc.getCancelMaintenanceMethod(),
+                request -> interrupt(request.getContext(), Interruption::cancel)
+                        .thenApply(effect -> CancelMaintenanceResponse.newBuilder()
+                                .addEffects(effect)
+                                .build()));
         RequestCodec.methods().stream()
                 .filter(method -> !unary.containsKey(method))
                 .forEach(this::decide);
@@ -99,6 +119,7 @@ public final class ClusterServiceServer implements BindableService {
         coordinate(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
         coordinate(ClusterServiceGrpc.getGetConfigMethod(), request -> cluster.config());
         coordinate(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
+        coordinate(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
         coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());
         coordinate(ClusterServiceGrpc.getListOperationsMethod(), this::operations);
         coordinate(ClusterServiceGrpc.getGetOperationMethod(), request -> operation(request.getId()));
@@ -154,12 +175,13 @@ public final class ClusterServiceServer implements BindableService {
     private void status(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
         StreamObserver<GetStatusResponse> orLastKnown = Observers.of(
-                out::onNext,
+                status -> out.onNext(ToDos.added(status)),
                 failure -> {
                     if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
                         out.onError(failure);
                     } else {
-                        Observers.answer(cluster.lastKnown().thenApply(paging::of), out);
+                        Observers.answer(
+                                cluster.lastKnown().thenApply(paging::of).thenApply(ToDos::added), out);
                     }
                 },
                 out::onCompleted);
@@ -195,6 +217,33 @@ public final class ClusterServiceServer implements BindableService {
                     vm.ifPresent(response::setVm);
                     return response.build();
                 }));
+    }
+
+    /** Returns what it does. */
+    private CompletionStage<String> interrupt(RequestContext context, Function<MaintenanceRecord, Interruption> how) {
+        return cluster.config().thenCompose(config -> {
+            MaintenanceRecord run = config.getMaintenance();
+            if (run.getPendingCount() == 0) {
+                throw new ProblemException(
+                        Problem.of(ProblemKind.REFUSED, "nothing was changed", "no maintenance run is under way"));
+            }
+            Interruption interruption = how.apply(run);
+            SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()
+                    .setContext(context)
+                    .setMaintenance(interruption.next().toBuilder().setRevision(run.getRevision() + 1))
+                    .build();
+            return cluster.submit(RequestCodec.read(ClusterServiceGrpc.getSetMaintenanceMethod(), request))
+                    .thenApply(done -> interruption.effect());
+        });
+    }
+
+    private CompletionStage<GetBackupResponse> backup() {
+        return cluster.status()
+                .thenCombine(cluster.config(), BackupFile::of)
+                .thenApply(backup -> GetBackupResponse.newBuilder()
+                        .setText(BackupFile.text(backup))
+                        .setVms(backup.getVmsCount())
+                        .build());
     }
 
     private CompletionStage<GetQuorumResponse> quorum() {

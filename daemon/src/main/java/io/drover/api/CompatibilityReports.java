@@ -82,7 +82,7 @@ final class CompatibilityReports {
             PlannedMove move, MigrateVmRequest request, Function<NodeId, Optional<Channel>> agents, Duration limit) {
         Optional<Channel> agent = agents.apply(new NodeId(move.getSource()));
         if (agent.isEmpty()) {
-            return CompletableFuture.completedFuture(List.of(silent(move, "it has no session")));
+            return CompletableFuture.completedFuture(List.of(silent(move, "its agent is not connected")));
         }
         CheckMigrationRequest.Builder question =
                 CheckMigrationRequest.newBuilder().setVm(move.getVm()).setTarget(move.getTarget());

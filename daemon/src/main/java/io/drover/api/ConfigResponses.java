@@ -51,6 +51,8 @@ public final class ConfigResponses {
                                 .orElse(""))
                         .setDefaultValue(setting.defaultText())
                         .setMeaning(setting.meaning())
+                        .addAllChoices(setting.choices())
+                        .setListOf(setting.listOf())
                         .build())
                 .toList();
     }

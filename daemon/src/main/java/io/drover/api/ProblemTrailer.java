@@ -44,17 +44,20 @@ public final class ProblemTrailer {
     /** The error that a client gets for a problem. */
     public static StatusRuntimeException toStatus(Problem problem) {
         Metadata trailers = new Metadata();
-        trailers.put(
-                KEY,
-                io.drover.proto.v1.Problem.newBuilder()
-                        .setKind(Enums.PROBLEM_KIND.toProto(problem.kind()))
-                        .setWhat(problem.what())
-                        .setWhy(problem.why())
-                        .addAllRemedies(problem.remedies())
-                        .build());
+        trailers.put(KEY, toProto(problem));
         return status(problem.kind())
                 .withDescription(problem.what() + ": " + problem.why())
                 .asRuntimeException(trailers);
+    }
+
+    /** Returns a problem as clients get it. */
+    public static io.drover.proto.v1.Problem toProto(Problem problem) {
+        return io.drover.proto.v1.Problem.newBuilder()
+                .setKind(Enums.PROBLEM_KIND.toProto(problem.kind()))
+                .setWhat(problem.what())
+                .setWhy(problem.why())
+                .addAllRemedies(problem.remedies())
+                .build();
     }
 
     /** Returns the problem that a call to another agent failed with. */

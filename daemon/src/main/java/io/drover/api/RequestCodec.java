@@ -27,6 +27,7 @@ import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
 import io.drover.model.text.SizeText;
+import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -156,7 +157,7 @@ public final class RequestCodec {
     private static Optional<Duration> deadline(String of, com.google.protobuf.Duration message) {
         Duration length = Times.fromProto(message);
         if (length.isNegative() || length.isZero()) {
-            throw new IllegalArgumentException(of + " deadline: " + length + " (expected: > PT0S)");
+            throw new IllegalArgumentException(of + " deadline: it is not after now (expected: more than 0s)");
         }
         return Optional.of(length);
     }
@@ -333,7 +334,10 @@ public final class RequestCodec {
     private static Request setRack(SetRackRequest message) {
 
         Rack rack = PlacementCodec.fromProto(message.getRack());
-        return racks(message.getContext(), racks -> racks.with(rack), "rack " + rack.name() + ": " + rack.nodes());
+        return racks(
+                message.getContext(),
+                racks -> racks.with(rack),
+                "rack " + rack.name() + ": " + Summaries.all(rack.nodes()));
     }
 
     private static Request removeRack(RemoveRackRequest message) {
@@ -356,7 +360,7 @@ public final class RequestCodec {
     private static String existing(String kind, String name, List<String> known) {
         return NameMatch.of(name, known)
                 .orElseThrow(() -> new IllegalArgumentException(kind + " '" + name + "': there is none"
-                        + NearMiss.hint(name, known) + " (expected: one of " + known + ")"));
+                        + NearMiss.hint(name, known) + " (expected: one of " + Summaries.all(known) + ")"));
     }
 
     private static Request setMaintenance(SetMaintenanceRequest message) {

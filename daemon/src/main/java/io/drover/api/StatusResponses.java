@@ -33,6 +33,7 @@ import io.drover.model.Phase;
 import io.drover.model.StorageMove;
 import io.drover.model.Tie;
 import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import io.drover.model.text.DurationText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
@@ -168,6 +169,10 @@ public final class StatusResponses {
         Explanation explanation = Explanation.of(vm, view);
         ExplainVmResponse.Builder answer =
                 ExplainVmResponse.newBuilder().setVm(vm(vm, view)).addAllSentences(explanation.sentences());
+        VmSpec.SETTINGS
+                .values(vm.spec())
+                .forEach((name, value) ->
+                        answer.putSettings(name, VmSpec.SETTINGS.named(name).format(value)));
         explanation
                 .candidates()
                 .forEach(candidate -> answer.addCandidates(CandidateNode.newBuilder()
@@ -302,9 +307,9 @@ public final class StatusResponses {
 
     private static String down(NodeRecord node) {
         if (node.incarnation() == 0) {
-            return "has never joined";
+            return "it has never joined";
         }
-        return node.fencing() == FencingState.LEFT ? "has left" : "is proved down";
+        return node.fencing() == FencingState.LEFT ? "it was shut down" : "it failed, and runs no VMs";
     }
 
     /** Describes an operation's progress. */

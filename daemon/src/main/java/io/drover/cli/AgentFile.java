@@ -3,7 +3,9 @@ package io.drover.cli;
 import io.drover.cli.client.AgentList;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.config.ConfigFile;
 import io.drover.tls.CertifiedKey;
+import io.drover.tls.PageCertificate;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
 import io.grpc.ChannelCredentials;
@@ -39,11 +41,16 @@ record AgentFile(Path file, Services.LocalAgent content) {
      * @throws CommandException if this account cannot use those keys
      */
     AgentList agent(InstantSource clock) {
+        return other(content.address(), clock);
+    }
+
+    /** Like {@link #agent}, for the agent at another address. */
+    AgentList other(String address, InstantSource clock) {
         try {
             ChannelCredentials credentials = content.tls().isPresent()
                     ? TlsKeys.ofNode(content.tls().get(), clock).channelCredentials()
                     : InsecureChannelCredentials.create();
-            return AgentList.single(content.address(), file.toString(), credentials);
+            return AgentList.single(address, file.toString(), credentials);
         } catch (IOException e) {
             throw unusable(e);
         }
@@ -57,6 +64,10 @@ record AgentFile(Path file, Services.LocalAgent content) {
     void checkKeys(InstantSource clock) {
         Optional<Path> authority = content.tls().map(TlsFolder::authority).filter(Files::exists);
         try {
+            Optional<PageCertificate> page = ConfigFile.read(file).page().certificate();
+            if (page.isPresent()) {
+                page.get().read();
+            }
             if (authority.isPresent()) {
                 CertifiedKey.read(authority.get());
             } else {

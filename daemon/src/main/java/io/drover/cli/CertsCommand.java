@@ -25,6 +25,7 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -177,13 +178,18 @@ final class CertsCommand {
         @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: authority.pem.")
         private Path out = Path.of("authority.pem");
 
+        @Mixin
+        private NameOptions names = new NameOptions();
+
         @Override
         ExitCode run() {
             Path file = newFile(out);
             writeSecret(
                     file,
                     CertificateAuthority.create(
-                                    cluster, program().surroundings().clock().instant())
+                                    cluster,
+                                    names.including(List.of()),
+                                    program().surroundings().clock().instant())
                             .root()
                             .toPem());
             program().note("wrote " + file + "; keep it secret, and copy it into every node's tls folder");

@@ -6,14 +6,22 @@ import io.drover.cli.setup.HostDiscovery;
 import io.drover.cli.setup.NewHost;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.config.ConfigFile;
+import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;
+import io.drover.proto.v1.RequestContext;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.JoinToken;
+import io.drover.tls.TlsFolder;
+import java.nio.file.Files;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
@@ -27,13 +35,49 @@ final class ClusterCommand {
     @Command(
             name = "create",
             description =
-                    "Makes this host the first node of a new, closed cluster: writes its configuration and keys, and starts its agent.")
+                    "Makes this host the first node of a new, closed cluster: writes its configuration and keys, starts its agent, and waits until it is up. It may be repeated.")
     static final class Create extends SetupCommand {
         @Parameters(paramLabel = "NAME", arity = "0..1", description = "Name of the cluster. Default: drover.")
         private String cluster = "drover";
 
         @Option(names = "--node", paramLabel = "NAME", description = "Name of this node. Default: the host's name.")
         private @Nullable String node;
+
+        @Option(
+                names = "--hosts",
+                split = ",",
+                paramLabel = "HOST",
+                description = "The other hosts. The command that each of them runs to join is printed.")
+        private List<String> hosts = List.of();
+
+        @Mixin
+        private NameOptions names = new NameOptions();
+
+        @Override
+        boolean isMeant(AgentFile existing) {
+            return ConfigFile.read(existing.file()).cluster().equals(cluster);
+        }
+
+        @Override
+        void whatNext(ClusterClient client, GetStatusResponse status) {
+            if (hosts.isEmpty()) {
+                super.whatNext(client, status);
+            }
+            for (String other : hosts) {
+                String name = other.replaceFirst("(?<=[^0-9.])([0-9]*)\\..*", "$1");
+                if (NameMatch.ofNode(name, Lookup.nodeNames(status)).isEmpty()) {
+                    CreateJoinTokenRequest request = CreateJoinTokenRequest.newBuilder()
+                            .setContext(RequestContext.newBuilder()
+                                    .setActor(program().surroundings().account()))
+                            .setNode(name)
+                            .build();
+                    String token = client.write(
+                                    stub -> ClusterClient.access(stub).createJoinToken(request))
+                            .getToken();
+                    program().note("on " + name + ", within an hour: drover node join " + token);
+                }
+            }
+        }
 
         @Override
         JoinResponse preview(NewHost host) {
@@ -46,7 +90,10 @@ final class ClusterCommand {
         @Override
         JoinResponse admit(NewHost host) {
             CertificateAuthority authority = CertificateAuthority.create(
-                    cluster, program().surroundings().clock().instant());
+                    cluster,
+                    names.including(Stream.concat(Stream.of(host.address()), hosts.stream())
+                            .toList()),
+                    program().surroundings().clock().instant());
             return preview(host).toBuilder()
                     .setAuthority(authority.root().toPem())
                     .build();
@@ -83,7 +130,8 @@ final class ClusterCommand {
     /** {@code drover node join}. */
     @Command(
             name = "join",
-            description = "Adds this host to a cluster: writes its configuration and keys, and starts its agent.")
+            description =
+                    "Adds this host to a cluster: writes its configuration and keys, starts its agent, and waits until it is up. It may be repeated.")
     static final class Join extends SetupCommand {
         @Parameters(
                 paramLabel = "TOKEN",
@@ -98,14 +146,37 @@ final class ClusterCommand {
             return witness;
         }
 
-        @Override
-        JoinResponse admit(NewHost host) {
-            JoinToken token = JoinToken.parse(text)
+        private JoinToken token() {
+            return JoinToken.parse(text)
                     .orElseThrow(() -> CommandException.of(
                             ExitCode.USAGE,
                             "the token is not valid",
                             "it is incomplete or mistyped",
                             "copy the whole line that 'drover node token' printed"));
+        }
+
+        /** The token's agent is of this node's cluster if it takes this node's certificate, which the first start makes. */
+        @Override
+        boolean isMeant(AgentFile existing) {
+            if (existing.content()
+                    .tls()
+                    .map(TlsFolder::identity)
+                    .filter(Files::exists)
+                    .isEmpty()) {
+                return true;
+            }
+            AgentList issuer =
+                    existing.other(token().address(), program().surroundings().clock());
+            try (ClusterClient client = program().client(issuer)) {
+                return !client.status().getCluster().isEmpty();
+            } catch (CommandException e) {
+                return false;
+            }
+        }
+
+        @Override
+        JoinResponse admit(NewHost host) {
+            JoinToken token = token();
             JoinRequest request = JoinRequest.newBuilder()
                     .setSecret(token.secret())
                     .setServer(host.server())

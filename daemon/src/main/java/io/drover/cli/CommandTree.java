@@ -48,6 +48,7 @@ final class CommandTree {
     private static Map<String, Supplier<Object>> commands() {
         Map<String, Supplier<Object>> commands = new LinkedHashMap<>();
         commands.put("status", StatusCommand::new);
+        commands.put("page", PageCommand::new);
         commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);

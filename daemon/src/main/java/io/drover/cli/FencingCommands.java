@@ -36,12 +36,12 @@ final class FencingCommands {
             String vms = node.getVmsCount() == 0
                     ? "\n  - it has no VMs"
                     : "\n  - these are turned off there without a shutdown: " + String.join(", ", node.getVmsList())
-                            + "\n  - once it is proved to run no VMs, they start on other nodes"
+                            + "\n  - once it is sure to run no VMs, they start on other nodes"
                             + unlessDisarmed(status);
             return carryOutDanger(
                     client,
                     "fence node " + asItIs(node)
-                            + "\n  - the voters revoke its lease; its fencing device, if it has one, switches it off"
+                            + "\n  - the voters end its lease; its fencing device, if it has one, switches it off"
                             + vms,
                     name,
                     (stub, context) -> stub.fenceNode(FenceNodeRequest.newBuilder()
@@ -118,7 +118,7 @@ final class FencingCommands {
                 "It rejoins if its agent is started again."
             })
     static final class Remove extends WriteCommand.OfNode {
-        @Option(names = "--force", description = "Remove it although it may still run unmanaged guests.")
+        @Option(names = "--force", description = "Remove it although it may still run VMs that are not clustered.")
         private boolean force;
 
         @Override

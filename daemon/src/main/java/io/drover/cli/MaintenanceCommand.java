@@ -1,6 +1,7 @@
 package io.drover.cli;
 
 import io.drover.api.json.ProtoJson;
+import io.drover.api.maintenance.Interruption;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
@@ -49,6 +50,11 @@ final class MaintenanceCommand {
                         "drover maintenance status");
             }
             return run;
+        }
+
+        final ExitCode interrupt(ClusterClient client, Interruption interruption) {
+            return store(client, interruption.effect(), interruption.next().toBuilder())
+                    .orElseGet(() -> Status.show(program(), client));
         }
 
         /** Shows the change, asks, and stores it. Returns the exit code if the command ends here. */
@@ -175,11 +181,7 @@ final class MaintenanceCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
-            return store(
-                            client,
-                            "pause the run before its next host",
-                            unfinished(client).toBuilder().setPaused(true))
-                    .orElseGet(() -> Status.show(program(), client));
+            return interrupt(client, Interruption.pause(unfinished(client)));
         }
     }
 
@@ -191,14 +193,7 @@ final class MaintenanceCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
-            MaintenanceRecord last = unfinished(client);
-            MaintenanceRecord.Builder next =
-                    last.toBuilder().clearPending().clearRunner().clearPaused();
-            if (last.getStage() != MaintenanceStage.MAINTENANCE_STAGE_WAITING) {
-                next.putFailed(last.getPending(0), "the run was cancelled; it stays drained");
-            }
-            return store(client, "end the run without " + String.join(", ", last.getPendingList()), next)
-                    .orElseGet(() -> Status.show(program(), client));
+            return interrupt(client, Interruption.cancel(unfinished(client)));
         }
     }
 

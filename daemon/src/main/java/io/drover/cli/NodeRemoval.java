@@ -173,7 +173,7 @@ final class NodeRemoval {
     }
 
     void planRemoval() {
-        plan("remove node " + name + " and forget its unmanaged guests", () -> {
+        plan("remove node " + name + " and forget its VMs that are not clustered", () -> {
             awaitDown("its agent is running");
             RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
                     .setContext(context(false))

@@ -8,6 +8,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmStatus;
 import io.drover.tls.AccessRole;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.TlsKeys;
@@ -69,7 +70,7 @@ public final class Rehearsal {
         rehearse(home, InsecureServerCredentials.create(), "");
 
         Instant now = InstantSource.system().instant();
-        CertificateAuthority authority = CertificateAuthority.create("rehearsal", now);
+        CertificateAuthority authority = CertificateAuthority.create("rehearsal", AuthorityNames.LOCAL, now);
         Path keys = home.resolve("keys.pem");
         CertificateSubject subject = new CertificateSubject("node1", AccessRole.AGENT, "rehearsal");
         PrivateFiles.write(

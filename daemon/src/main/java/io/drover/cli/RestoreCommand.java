@@ -6,6 +6,7 @@ import io.drover.api.backup.BackupFile;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AffinityRule;
@@ -43,7 +44,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Adds what a backup has and the cluster lacks, and ends safe mode. Running guests are adopted, never stopped.",
+            "Adds what a backup has and the cluster lacks, and ends safe mode. Running VMs are taken as they are, never stopped.",
             "Exit code 3: something was refused; the command may be repeated."
         })
 final class RestoreCommand extends WriteCommand {
@@ -152,7 +153,7 @@ final class RestoreCommand extends WriteCommand {
         if (missing.getSettingsCount() > 0) {
             SetConfigRequest.Builder request = SetConfigRequest.newBuilder().putAllValues(missing.getSettingsMap());
             steps.add(new Step(
-                    "set " + missing.getSettingsMap(),
+                    "set " + Summaries.all(missing.getSettingsMap().entrySet()),
                     true,
                     call(
                             client,

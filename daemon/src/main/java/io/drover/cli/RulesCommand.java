@@ -87,17 +87,9 @@ final class RulesCommand {
                     .setEnforced(enforced)
                     .setScope(scope)
                     .build();
-            // Retry for as long as the write below does, because a coordinator election may be in progress.
-            String replaced =
-                    client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getRulesList().stream()
-                            .map(RuleStatus::getRule)
-                            .filter(each -> each.getName().equals(name))
-                            .map(each -> "\n  in place of: " + RulesView.text(each))
-                            .findFirst()
-                            .orElse("");
             ExitCode code = carryOutChange(
                     client,
-                    "add rule " + name + ": " + RulesView.text(rule) + replaced,
+                    "add rule " + name + ": " + RulesView.text(rule),
                     (stub, context) -> stub.addRule(AddRuleRequest.newBuilder()
                             .setContext(context)
                             .setRule(rule)

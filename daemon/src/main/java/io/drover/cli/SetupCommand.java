@@ -14,9 +14,13 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.config.ConfigFile;
+import io.drover.model.text.Summaries;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.NodeState;
+import io.drover.tls.AuthorityNames;
+import io.drover.tls.CertifiedKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +33,7 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Turns this host into a node. Everything that can be checked is checked before a token is used up. */
+/** Turns this host into a node. Everything that can be checked is checked before a token is used up. On a host that is that node already, it only sees to it that the node is up. */
 abstract class SetupCommand extends BaseCommand {
     /** Long enough for a host to reboot. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);
@@ -96,6 +100,15 @@ abstract class SetupCommand extends BaseCommand {
                 .build();
     }
 
+    /** Returns whether the node that this host is already is the one that the command asks for. */
+    abstract boolean isMeant(AgentFile existing);
+
+    /** Tells how to go on, once the node is up. */
+    void whatNext(ClusterClient client, GetStatusResponse status) {
+        program().note("to add a host: drover node token NAME");
+        program().note("to protect the hosts' VMs: drover vm add --all");
+    }
+
     boolean isWitness() {
         return false;
     }
@@ -106,6 +119,11 @@ abstract class SetupCommand extends BaseCommand {
         Quiet.libraries(surroundings);
         try {
             NewHost host = describe(new HostDiscovery(surroundings));
+            if (Files.isRegularFile(host.config())
+                    && Files.exists(host.tls().authority())
+                    && isMeant(AgentFile.read(host.config()))) {
+                return goOn(host);
+            }
             host.check();
             String draft = ConfigText.of(host, preview(host));
             validate(draft);
@@ -114,20 +132,8 @@ abstract class SetupCommand extends BaseCommand {
                 program().note("nothing was changed; without --dry-run this is written to " + host.config());
                 return ExitCode.DONE;
             }
-            JoinResponse place = admit(host);
-            host.install(place);
-            program()
-                    .note("wrote " + host.config() + ", and the keys in "
-                            + host.tls().path());
-            program().note(host.pointClient(surroundings.folder().resolve(AgentList.OWN_FILE)));
-            Optional<String> started = noStart ? Optional.empty() : AgentStarter.start(host.config());
-            program()
-                    .note(started.orElse("install the service, or run: drover " + (isWitness() ? "witness" : "agent")
-                            + " --config " + host.config()));
-            if (started.isPresent()) {
-                awaitNode(host, place.getNode());
-            }
-            return ExitCode.DONE;
+            program().note(plan(host));
+            return !program().asks() || confirmed() ? install(host) : ExitCode.FAILED;
         } catch (IOException e) {
             throw CommandException.of(
                     ExitCode.FAILED,
@@ -135,6 +141,48 @@ abstract class SetupCommand extends BaseCommand {
                     e.toString(),
                     "check the permissions, or name other places with --config and --data");
         }
+    }
+
+    private String plan(NewHost host) {
+        return "this host can become a node, at " + host.address() + ". This will:"
+                + "\n  - write " + host.config() + ", and keep keys and data in " + host.data()
+                + (noStart ? "" : "\n  - start the agent, which listens on the ports " + Summaries.all(host.ports()))
+                + "\n  - leave every VM as it is";
+    }
+
+    private ExitCode install(NewHost host) throws IOException {
+        JoinResponse place = admit(host);
+        host.install(place);
+        program()
+                .note("wrote " + host.config() + ", and the keys in "
+                        + host.tls().path());
+        if (!AuthorityNames.covers(CertifiedKey.read(host.tls().authority()).certificate(), host.address())) {
+            program()
+                    .warn(
+                            "the cluster's authority may not vouch for " + host.address()
+                                    + ", so browsers and Prometheus will refuse this host's page; give it your own certificate with page.certificate");
+        }
+        program().note(host.pointClient(program().surroundings().folder().resolve(AgentList.OWN_FILE)));
+        Optional<String> started = noStart ? Optional.empty() : AgentStarter.start(host.config());
+        program()
+                .note(started.orElse("install the service, or run: drover " + (isWitness() ? "witness" : "agent")
+                        + " --config " + host.config()));
+        if (started.isPresent()) {
+            awaitNode(host);
+        }
+        return ExitCode.DONE;
+    }
+
+    private ExitCode goOn(NewHost host) throws IOException {
+        program().note("this host is set up already, and " + host.config() + " is left as it is");
+        if (dryRun || noStart) {
+            return ExitCode.DONE;
+        }
+        if (!AgentStarter.isRunning(AgentFile.read(host.config()).content().address())) {
+            AgentStarter.start(host.config()).ifPresent(program()::note);
+        }
+        awaitNode(host);
+        return ExitCode.DONE;
     }
 
     private NewHost describe(HostDiscovery found) throws IOException {
@@ -161,7 +209,8 @@ abstract class SetupCommand extends BaseCommand {
         }
     }
 
-    private void awaitNode(NewHost host, String node) {
+    private void awaitNode(NewHost host) {
+        String node = ConfigFile.read(host.config()).node().value();
         AgentFile file = AgentFile.read(host.config());
         // The agent issues its certificate as it starts, so each attempt reads the keys anew.
         Supplier<GetStatusResponse> status = () -> {
@@ -177,13 +226,17 @@ abstract class SetupCommand extends BaseCommand {
                 .print(
                         () -> ProtoJson.tree(up),
                         () -> new StatusView(up, program().colours()).lines());
-        program().note("to add a host: drover node token NAME");
+        try (ClusterClient client =
+                program().client(file.agent(program().surroundings().clock()))) {
+            whatNext(client, up);
+        }
     }
 
     private static Optional<String> notUp(GetStatusResponse status, String name) {
         boolean isUp = status.getNodesList().stream()
                 .anyMatch(node -> node.getName().equals(name)
-                        && node.getState() == NodeState.NODE_STATE_UP
+                        && (node.getState() == NodeState.NODE_STATE_UP
+                                || node.getState() == NodeState.NODE_STATE_PAUSED)
                         && node.getClosedForCount() == 0);
         return isUp ? Optional.empty() : Optional.of("it is not up; " + String.join("; ", status.getProblemsList()));
     }

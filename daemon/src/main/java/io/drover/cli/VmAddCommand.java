@@ -8,10 +8,20 @@ import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.model.FeatureLevel;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.SizeText;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.VmSpec;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -27,7 +37,14 @@ import picocli.CommandLine.Parameters;
             "Exit code with several VMs: 3 if one was refused. What --all leaves out is no refusal."
         })
 final class VmAddCommand extends WriteCommand {
-    @Parameters(paramLabel = "VM", arity = "0..*", description = "Names of the VMs. Default: the file's key 'name'.")
+    private static final String NAMES_OR_ALL =
+            "give either names or --all; see what the hosts have: drover vm discover";
+
+    @Parameters(
+            paramLabel = "VM",
+            arity = "0..*",
+            description =
+                    "Names of the VMs, or patterns with * and ? for what the hosts have. Default: the file's key 'name'.")
     private List<String> names = List.of();
 
     @Option(
@@ -38,22 +55,86 @@ final class VmAddCommand extends WriteCommand {
     @Mixin
     private VmOptions options = new VmOptions();
 
+    private @Nullable GetStatusResponse status;
+
     @Override
     ExitCode run(ClusterClient client) {
-        AddVmRequest request = options.request(client, program()::warn);
-        List<String> meant = names.isEmpty() ? options.namesInFile() : names;
-        if (all != meant.isEmpty()) {
-            throw CommandException.of(
-                    ExitCode.USAGE,
-                    all ? "--all takes no names" : "no VM is named",
-                    "",
-                    "give either names or --all; see what the hosts have: drover vm discover");
+        List<VmOptions.Described> described = options.describe();
+        if (described.size() > 1 && (all || !names.isEmpty())) {
+            throw usage("the file describes " + described.size() + " VMs", "give neither names nor --all");
         }
-        if (meant.size() == 1) {
-            return addOne(client, VmBatch.named(request, meant.get(0)));
+        VmNames given = new VmNames(all ? List.of("*") : names);
+        if (all && !(names.isEmpty() && described.get(0).names().isEmpty())) {
+            throw usage("--all takes no names", NAMES_OR_ALL);
         }
-        VmBatch batch = new VmBatch(this, client, request);
-        return all ? batch.addAll() : batch.add(meant);
+
+        List<AddVmRequest> requests = given.hasPattern() ? List.of() : named(described, client);
+        warn(described, client);
+        VmBatch batch = new VmBatch(this, client);
+        if (given.hasPattern()) {
+            return batch.addDiscovered(described.get(0).request(), given);
+        }
+        return requests.size() == 1 ? addOne(client, requests.get(0)) : batch.add(requests);
+    }
+
+    private List<AddVmRequest> named(List<VmOptions.Described> described, ClusterClient client) {
+        List<AddVmRequest> requests = new ArrayList<>();
+        for (int i = 0; i < described.size(); i++) {
+            VmOptions.Described entry = described.get(i);
+            List<String> meant = names.isEmpty() ? entry.names() : names;
+            if (meant.isEmpty()) {
+                throw described.size() == 1
+                        ? usage("no VM is named", NAMES_OR_ALL)
+                        : usage("VM number " + (i + 1) + " of the file has no name", "give each the key 'name'");
+            }
+            AddVmRequest request = withMachine(entry.request(), client);
+            meant.stream().distinct().forEach(name -> requests.add(VmBatch.named(request, name)));
+        }
+        return requests;
+    }
+
+    /** A guest that boots from a disk gets the default machine as soon as the cluster can store it. */
+    private AddVmRequest withMachine(AddVmRequest request, ClusterClient client) {
+        VmSpec spec = request.getSpec();
+        boolean getsDefault = !spec.hasMachine()
+                && spec.getDisksCount() > 0
+                && spec.getBootImage().isEmpty()
+                && status(client).getSettings().getFeatureLevel() >= FeatureLevel.MACHINES;
+        return getsDefault
+                ? request.toBuilder()
+                        .setSpec(spec.toBuilder().setMachine(MachineSpec.getDefaultInstance()))
+                        .build()
+                : request;
+    }
+
+    private void warn(List<VmOptions.Described> described, ClusterClient client) {
+        described.stream()
+                .flatMap(entry -> SizeText.warning(entry.memory(), SizeText.Gb.BINARY).stream())
+                .distinct()
+                .forEach(program()::warn);
+        Set<String> owners = new TreeSet<>();
+        for (VmOptions.Described entry : described) {
+            owners.addAll(entry.request().getSpec().getPossibleOwnersList());
+            owners.addAll(entry.request().getSpec().getPreferredOwnersList());
+        }
+        List<String> nodes = owners.isEmpty() ? List.of() : Lookup.nodeNames(status(client));
+        owners.stream()
+                .filter(owner ->
+                        !nodes.isEmpty() && NameMatch.ofNode(owner, nodes).isEmpty())
+                .forEach(owner ->
+                        program().warn("owner '" + owner + "' is not in the cluster" + NearMiss.hint(owner, nodes)));
+    }
+
+    /** Asks at most once, however many VMs the file has. */
+    private GetStatusResponse status(ClusterClient client) {
+        if (status == null) {
+            status = client.status();
+        }
+        return status;
+    }
+
+    private static CommandException usage(String what, String remedy) {
+        return CommandException.of(ExitCode.USAGE, what, "", remedy);
     }
 
     private ExitCode addOne(ClusterClient client, AddVmRequest request) {

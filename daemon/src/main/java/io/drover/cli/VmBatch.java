@@ -12,14 +12,21 @@ import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
+import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.Manager;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
 
 /** Adds several VMs, one request each, so that one refusal does not hold up the others. It can be repeated. */
 final class VmBatch {
@@ -27,8 +34,11 @@ final class VmBatch {
 
     private final WriteCommand command;
     private final ClusterClient client;
-    private final AddVmRequest template;
+
     private final List<Outcome> leftOut = new ArrayList<>();
+
+    /** Where VMs were found running. The cluster names that host only a moment after it has added the VM. */
+    private final Map<String, String> runningOn = new HashMap<>();
 
     private enum Result {
         ADDED("Added"),
@@ -50,21 +60,42 @@ final class VmBatch {
      */
     private record Outcome(String name, Result result, String node, String care, List<String> notes) {}
 
-    /** The template has the options for all VMs, and no name. */
-    VmBatch(WriteCommand command, ClusterClient client, AddVmRequest template) {
-        VmSpec spec = template.getSpec();
-        if (spec.getDisksCount() > 0
-                || spec.getMachine().getMacAddressesCount() > 0
-                || !spec.getHypervisorId().isEmpty()) {
-            throw CommandException.of(
-                    ExitCode.USAGE,
-                    "no VM was added",
-                    "a disk, a MAC address or a hypervisor's identifier belongs to one VM",
-                    "add that VM by itself");
-        }
+    VmBatch(WriteCommand command, ClusterClient client) {
         this.command = command;
         this.client = client;
-        this.template = template;
+    }
+
+    /** Refuses requests that give two VMs what only one can have. */
+    private static void requireDistinct(List<AddVmRequest> requests) {
+        Set<String> seen = new HashSet<>();
+        for (AddVmRequest request : requests) {
+            VmSpec spec = request.getSpec();
+            if (!seen.add("name " + spec.getName().toLowerCase(Locale.ROOT))) {
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "no VM was added",
+                        "'" + spec.getName() + "' is named twice",
+                        "name each VM once");
+            }
+            ownParts(spec).filter(part -> !seen.add(part)).findFirst().ifPresent(part -> {
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "no VM was added",
+                        "a disk, a MAC address or a hypervisor's identifier belongs to one VM, and several are given "
+                                + part,
+                        "add that VM by itself");
+            });
+        }
+    }
+
+    private static Stream<String> ownParts(VmSpec spec) {
+        return Stream.of(
+                        spec.getDisksList().stream().map(Disk::getPath),
+                        spec.getMachine().getMacAddressesList().stream(),
+                        Stream.of(spec.getHypervisorId()))
+                .flatMap(parts -> parts)
+                .filter(part -> !part.isEmpty())
+                .distinct();
     }
 
     static AddVmRequest named(AddVmRequest template, String name) {
@@ -82,27 +113,37 @@ final class VmBatch {
                 WriteCommand.WITH_HOSTS);
     }
 
-    /** Adds what the hosts have and the cluster has not, and names the rest with the reasons. */
-    ExitCode addAll() {
+    /**
+     * Adds what the hosts have and the cluster has not, and names the rest with the reasons.
+     *
+     * @param template the options for all VMs
+     */
+    ExitCode addDiscovered(AddVmRequest template, VmNames meant) {
+        // What one VM owns is wrong here, however many are found.
+        requireDistinct(List.of(named(template, "one"), named(template, "another")));
         DiscoverVmsResponse found = VmDiscoverCommand.discover(command.program(), client, template.getNode());
         List<String> names = new ArrayList<>();
         // Of two VMs with one GUID, only the first is added. A restored copy is the one that is off.
         List<DiscoveredVm> vms = new ArrayList<>(found.getVmsList());
         vms.sort(Comparator.comparing(vm -> vm.getState() == VmState.VM_STATE_OFF));
         for (DiscoveredVm vm : vms) {
-            if (!vm.getClustered()) {
-                whyNot(vm)
+            if (!vm.getClustered() && meant.includes(vm.getName())) {
+                if (vm.getState() == VmState.VM_STATE_RUNNING) {
+                    runningOn.put(vm.getName(), vm.getNode());
+                }
+                whyNot(vm, template)
                         .ifPresentOrElse(
                                 why -> leftOut.add(
                                         new Outcome(vm.getName(), Result.LEFT_OUT, vm.getNode(), "", List.of(why))),
                                 () -> names.add(vm.getName()));
             }
         }
-        ExitCode code = add(names);
+        ExitCode code = carryOut(
+                names.stream().distinct().map(name -> named(template, name)).toList());
         return code == ExitCode.DONE && found.getSilentNodesCount() > 0 ? ExitCode.FAILED : code;
     }
 
-    private Optional<String> whyNot(DiscoveredVm vm) {
+    private static Optional<String> whyNot(DiscoveredVm vm, AddVmRequest template) {
         if (vm.getBestCare() == Care.CARE_UNSPECIFIED) {
             return Optional.of(vm.getObstacle());
         }
@@ -112,42 +153,48 @@ final class VmBatch {
                 : Optional.empty();
     }
 
-    ExitCode add(List<String> given) {
-        List<String> names = given.stream().distinct().toList();
+    ExitCode add(List<AddVmRequest> requests) {
+        requireDistinct(requests);
+        return carryOut(requests);
+    }
+
+    private ExitCode carryOut(List<AddVmRequest> requests) {
         Drover program = command.program();
         if (command.isDryRun()) {
-            ExitCode code = print(tryEach(names, true));
+            ExitCode code = print(tryEach(requests, true));
             program.note("nothing was changed; run it without --dry-run to apply the changes");
             return code;
         }
-        if (program.asks() && !names.isEmpty()) {
-            lines(tryEach(names, true)).forEach(program::note);
+        if (program.asks() && !requests.isEmpty()) {
+            lines(tryEach(requests, true)).forEach(program::note);
             if (!command.confirmed()) {
                 return ExitCode.FAILED;
             }
         }
-        return print(tryEach(names, false));
+        return print(tryEach(requests, false));
     }
 
-    private List<Outcome> tryEach(List<String> names, boolean isDry) {
+    private List<Outcome> tryEach(List<AddVmRequest> requests, boolean isDry) {
         List<Outcome> outcomes = new ArrayList<>();
-        for (String name : names) {
-            outcomes.add(tryOne(name, isDry));
+        for (AddVmRequest request : requests) {
+            outcomes.add(tryOne(request, isDry));
             if (!isDry && outcomes.size() % PROGRESS_STEP == 0) {
-                command.program().note(outcomes.size() + " of " + names.size() + " done");
+                command.program().note(outcomes.size() + " of " + requests.size() + " done");
             }
         }
         outcomes.addAll(leftOut);
         return outcomes;
     }
 
-    private Outcome tryOne(String name, boolean isDry) {
+    private Outcome tryOne(AddVmRequest request, boolean isDry) {
+        String name = request.getSpec().getName();
         try {
-            AddVmResponse answer = call(command, client, named(template, name), isDry);
+            AddVmResponse answer = call(command, client, request, isDry);
             VmStatus vm = answer.getVm();
+            String node = vm.getNode().isEmpty() ? runningOn.getOrDefault(name, "") : vm.getNode();
             return isDry
                     ? new Outcome(name, Result.PLANNED, "", "", answer.getNotesList())
-                    : new Outcome(name, Result.ADDED, vm.getNode(), StateLabels.care(vm), answer.getNotesList());
+                    : new Outcome(name, Result.ADDED, node, StateLabels.care(vm), answer.getNotesList());
         } catch (CommandException e) {
             if (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE) {
                 throw e;
@@ -171,7 +218,7 @@ final class VmBatch {
         outcomes.forEach(each ->
                 table.row(each.name(), each.result().word, each.node(), each.care(), String.join("; ", each.notes())));
         return table.isEmpty()
-                ? List.of("the hosts have no VM that is not in the cluster")
+                ? List.of("the hosts have no such VM that is not in the cluster")
                 : table.lines(command.program().colours());
     }
 

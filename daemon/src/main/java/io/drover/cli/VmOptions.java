@@ -2,17 +2,12 @@ package io.drover.cli;
 
 import static io.drover.model.VmSpec.SETTINGS;
 
-import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.InputFile;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
-import io.drover.model.FeatureLevel;
 import io.drover.model.SettingDefinition;
-import io.drover.model.text.NameMatch;
-import io.drover.model.text.NearMiss;
-import io.drover.model.text.SizeText;
 import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.DesiredState;
@@ -25,9 +20,6 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.TypeConversionException;
@@ -37,7 +29,11 @@ final class VmOptions {
     private static final ValueKind<Disk> DISK = new ValueKind<>(
             "PATH or PATH:FORMAT, where FORMAT is raw, qcow2 or vhdx", Disk.getDefaultInstance(), VmOptions::disk);
 
-    @Option(names = "-f", paramLabel = "FILE", description = "YAML file with options and settings.")
+    @Option(
+            names = "-f",
+            paramLabel = "FILE",
+            description =
+                    "File with options and settings: YAML, with a document or a list item for each VM, or CSV, with a row for each.")
     private @Nullable Path file;
 
     @Option(
@@ -156,78 +152,58 @@ final class VmOptions {
             description = "Any setting that 'drover vm set --help' lists; may be repeated.")
     private List<String> assignments = List.of();
 
-    /** The settings that are given, as text by name. */
-    private final Map<String, String> settings = new LinkedHashMap<>();
+    /**
+     * What the options and one entry of the file say.
+     *
+     * @param names those that the entry gives
+     * @param request without a name
+     * @param memory as it was written
+     */
+    record Described(List<String> names, AddVmRequest request, String memory) {}
 
-    private List<String> namesInFile = List.of();
-
-    /** Returns the names that the file gives, once the {@link #request} has been made. */
-    List<String> namesInFile() {
-        return namesInFile;
-    }
-
-    /** Returns the request for these options, without a name. */
-    AddVmRequest request(ClusterClient client, Consumer<String> warnings) {
-        VmSpec spec = specification();
-        warn(client, spec, warnings);
-        AddVmRequest.Builder request = AddVmRequest.newBuilder()
-                .setSpec(withMachine(spec, client))
-                .setNode(node)
-                .setConfirmedOff(confirmedOff)
-                .setTakeOver(takeOver);
-        if (state != null) {
-            request.setDesired(state);
-        } else if (spec.getMemory() > 0) {
-            request.setDesired(DesiredState.DESIRED_STATE_RUNNING);
+    /** Returns a description for each entry of the file, or one if there is no file. */
+    List<Described> describe() {
+        try {
+            Map<String, String> given = settings();
+            return file == null
+                    ? List.of(describe(given, Section.empty()))
+                    : InputFile.readEach(file, "the options of a VM", entry -> describe(given, entry));
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(ExitCode.USAGE, String.valueOf(e.getMessage()), "", "see: drover vm add --help");
         }
-        return request.build();
     }
 
-    private void warn(ClusterClient client, VmSpec spec, Consumer<String> warnings) {
-        SizeText.warning(settings.getOrDefault("memory", ""), SizeText.Gb.BINARY)
-                .ifPresent(warnings);
-        Set<String> owners = new TreeSet<>(spec.getPossibleOwnersList());
-        owners.addAll(spec.getPreferredOwnersList());
-        List<String> nodes = owners.isEmpty() ? List.of() : Lookup.nodeNames(client.status());
-        owners.stream()
-                .filter(owner ->
-                        !nodes.isEmpty() && NameMatch.ofNode(owner, nodes).isEmpty())
-                .forEach(owner ->
-                        warnings.accept("owner '" + owner + "' is not in the cluster" + NearMiss.hint(owner, nodes)));
-    }
-
-    /** Takes from the file whatever no option has given. */
-    private Section fillIn(Section root) {
+    private Described describe(Map<String, String> given, Section entry) {
+        Map<String, String> settings = new LinkedHashMap<>(given);
         for (SettingDefinition setting : SETTINGS.all()) {
-            fillIn(root, setting.name(), setting);
+            fillIn(settings, entry, setting.name(), setting);
         }
-        fillIn(root, "preferred", SETTINGS.named("preferredOwners"));
-        fillIn(root, "possible", SETTINGS.named("possibleOwners"));
-        if (root.optional("no-live", ValueKind.TRUTH, false)) {
+        fillIn(settings, entry, "preferred", SETTINGS.named("preferredOwners"));
+        fillIn(settings, entry, "possible", SETTINGS.named("possibleOwners"));
+        if (entry.optional("no-live", ValueKind.TRUTH, false)) {
             settings.putIfAbsent("liveMigratable", "false");
         }
-        disks = or(disks, root.oneOrMore("disk", DISK));
-        networks = or(networks, root.oneOrMore("network", ValueKind.TEXT));
-        macAddresses = or(macAddresses, root.oneOrMore("mac", ValueKind.TEXT));
-        machineType = or(machineType, root, "machine");
-        processor = or(processor, root, "processor");
-        firmware = or(firmware, root, "firmware");
-        diskBus = or(diskBus, root, "disk-bus");
-        bootImage = or(bootImage, root, "boot-image");
-        hypervisorId = or(hypervisorId, root, "hypervisor-id");
-        node = or(node, root, "node");
-        namesInFile = root.oneOrMore("name", ValueKind.TEXT);
-        Optional<DesiredState> desired =
-                root.optional("state", ValueKind.oneOf("running", "off")).map(new Choices.State()::convert);
-        state = state != null ? state : desired.orElse(null);
-        root.finish();
-        return root;
+        VmSpec spec = specification(settings, entry);
+        AddVmRequest.Builder request = AddVmRequest.newBuilder()
+                .setSpec(spec)
+                .setNode(or(node, entry, "node"))
+                .setConfirmedOff(confirmedOff)
+                .setTakeOver(takeOver);
+        Optional<DesiredState> inFile =
+                entry.optional("state", ValueKind.oneOf("running", "off")).map(new Choices.State()::convert);
+        Optional.ofNullable(state)
+                .or(() -> inFile)
+                .or(() -> Optional.of(DesiredState.DESIRED_STATE_RUNNING).filter(running -> spec.getMemory() > 0))
+                .ifPresent(request::setDesired);
+        List<String> names = entry.oneOrMore("name", ValueKind.TEXT);
+        entry.finish();
+        return new Described(names, request.build(), settings.getOrDefault("memory", ""));
     }
 
-    private void fillIn(Section root, String key, SettingDefinition setting) {
+    private static void fillIn(Map<String, String> settings, Section entry, String key, SettingDefinition setting) {
         List<String> texts = setting.isList()
-                ? root.oneOrMore(key, ValueKind.of(setting))
-                : root.optional(key, ValueKind.of(setting)).stream().toList();
+                ? entry.oneOrMore(key, ValueKind.of(setting))
+                : entry.optional(key, ValueKind.of(setting)).stream().toList();
         if (!texts.isEmpty()) {
             settings.putIfAbsent(setting.name(), String.join(",", texts));
         }
@@ -242,7 +218,9 @@ final class VmOptions {
         return option.isEmpty() ? inFile : option;
     }
 
-    private void collectSettings() {
+    /** Returns the settings that options give, as text by name. */
+    private Map<String, String> settings() {
+        Map<String, String> settings = new LinkedHashMap<>();
         SettingArguments.of(assignments)
                 .forEach((written, text) -> settings.put(SETTINGS.named(written).name(), text));
         Map.of(
@@ -269,43 +247,28 @@ final class VmOptions {
                         throw new IllegalArgumentException(setting + " is given twice (expected: its option or --set)");
                     }
                 });
+        return settings;
     }
 
-    private VmSpec specification() {
+    private VmSpec specification(Map<String, String> settings, Section entry) {
         SettingFields fields = new SettingFields(SETTINGS, VmSpec.getDescriptor());
         Map<String, Object> values = fields.defaults();
         // Unless it is given, the cluster chooses the most that the VM can have.
         values.remove("care");
-        try {
-            collectSettings();
-            if (file != null) {
-                InputFile.read(file, "the options of a VM", this::fillIn);
-            }
-            values.putAll(SETTINGS.parse(settings));
-        } catch (IllegalArgumentException e) {
-            throw CommandException.of(ExitCode.USAGE, String.valueOf(e.getMessage()), "", "see: drover vm add --help");
-        }
-        return fields.write(values, VmSpec.newBuilder())
-                .addAllDisks(disks)
-                .addAllNetworks(networks)
-                .setBootImage(bootImage)
-                .setHypervisorId(hypervisorId)
-                .build();
-    }
-
-    /** Without options, a guest that boots from a disk gets the default machine as soon as the cluster can store it. */
-    private VmSpec withMachine(VmSpec spec, ClusterClient client) {
+        values.putAll(SETTINGS.parse(settings));
+        VmSpec.Builder spec = fields.write(values, VmSpec.newBuilder())
+                .addAllDisks(or(disks, entry.oneOrMore("disk", DISK)))
+                .addAllNetworks(or(networks, entry.oneOrMore("network", ValueKind.TEXT)))
+                .setBootImage(or(bootImage, entry, "boot-image"))
+                .setHypervisorId(or(hypervisorId, entry, "hypervisor-id"));
         MachineSpec machine = MachineSpec.newBuilder()
-                .setType(machineType)
-                .setProcessor(processor)
-                .setFirmware(firmware)
-                .setDiskBus(diskBus)
-                .addAllMacAddresses(macAddresses)
+                .setType(or(machineType, entry, "machine"))
+                .setProcessor(or(processor, entry, "processor"))
+                .setFirmware(or(firmware, entry, "firmware"))
+                .setDiskBus(or(diskBus, entry, "disk-bus"))
+                .addAllMacAddresses(or(macAddresses, entry.oneOrMore("mac", ValueKind.TEXT)))
                 .build();
-        boolean bootsFromDisk = spec.getDisksCount() > 0 && spec.getBootImage().isEmpty();
-        boolean isSent = !machine.equals(MachineSpec.getDefaultInstance())
-                || (bootsFromDisk && client.status().getSettings().getFeatureLevel() >= FeatureLevel.MACHINES);
-        return isSent ? spec.toBuilder().setMachine(machine).build() : spec;
+        return (machine.equals(MachineSpec.getDefaultInstance()) ? spec : spec.setMachine(machine)).build();
     }
 
     private static Disk disk(String text) {

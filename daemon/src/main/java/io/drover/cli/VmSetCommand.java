@@ -10,6 +10,7 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.IModelTransformer;
@@ -19,10 +20,14 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm set}. */
 @Command(
         name = "set",
-        description = "Changes a VM's settings, all of them or none. An empty value, 'NAME=', stands for the default.",
+        description =
+                "Changes the settings of VMs: for each VM all of them, or none. An empty value, 'NAME=', stands for the default.",
         modelTransformer = VmSetCommand.Help.class)
 final class VmSetCommand extends WriteCommand {
-    @Parameters(index = "0", paramLabel = "VM", description = "Name of the VM.")
+    @Parameters(
+            index = "0",
+            paramLabel = "VM",
+            description = "Name of the VM, or a pattern with * and ?. More may follow before the settings.")
     private String name = "";
 
     @Parameters(
@@ -62,16 +67,27 @@ final class VmSetCommand extends WriteCommand {
 
     @Override
     ExitCode run(ClusterClient client) {
-        Map<String, String> values = SettingArguments.of(assignments);
+        // If there is no setting at all, the first word is taken for a mistyped one.
+        int firstSetting = IntStream.range(0, assignments.size())
+                .filter(i -> assignments.get(i).contains("="))
+                .findFirst()
+                .orElse(0);
+        Map<String, String> values = SettingArguments.of(assignments.subList(firstSetting, assignments.size()));
+        List<String> names = Stream.concat(Stream.of(name), assignments.stream().limit(firstSetting))
+                .toList();
+        return new VmNames(names).each(program(), client, vm -> set(client, vm, values));
+    }
+
+    private ExitCode set(ClusterClient client, String vm, Map<String, String> values) {
         String what = values.entrySet().stream()
                 .map(value -> value.getKey() + "=" + value.getValue())
                 .collect(Collectors.joining(", "));
         return carryOutChange(
                 client,
-                "set VM " + name + ": " + what,
+                "set VM " + vm + ": " + what,
                 (stub, context) -> stub.setVm(SetVmRequest.newBuilder()
                         .setContext(context)
-                        .setVm(name)
+                        .setVm(vm)
                         .putAllValues(values)
                         .build()),
                 SetVmResponse::getEffectsList);

@@ -82,6 +82,14 @@ abstract class WriteCommand extends BaseCommand.Client {
         return lines;
     }
 
+    /** Returns the title, and below it what the cluster says that the change does. */
+    private static List<String> withEffects(String title, Message answer) {
+        List<String> lines = new ArrayList<>(List.of(title));
+        Optional.ofNullable(answer.getDescriptorForType().findFieldByName("effects"))
+                .ifPresent(effects -> ((List<?>) answer.getField(effects)).forEach(effect -> lines.add("  " + effect)));
+        return lines;
+    }
+
     private static Plan plan(Message answer) {
         return part(answer, "plan", Plan.class).orElse(Plan.getDefaultInstance());
     }
@@ -124,8 +132,7 @@ abstract class WriteCommand extends BaseCommand.Client {
             return Optional.of(dryRun(title, write(client, call, true)));
         }
         if (program().asks()) {
-            write(client, call, true);
-            program().note(title);
+            withEffects(title, write(client, call, true)).forEach(program()::note);
             return confirmed() ? Optional.empty() : Optional.of(ExitCode.FAILED);
         }
         return Optional.empty();
@@ -205,7 +212,7 @@ abstract class WriteCommand extends BaseCommand.Client {
     }
 
     final <T extends Message> ExitCode dryRun(String title, T answer) {
-        print(answer, List.of("would be done: " + title));
+        print(answer, withEffects("would be done: " + title, answer));
         program().note("nothing was changed; run it without --dry-run to apply the changes");
         return ExitCode.DONE;
     }

@@ -24,6 +24,7 @@ import java.util.Set;
  * @param fencing which devices can power off which node
  * @param watchdog the timer that resets the host when its guard hangs, if any
  * @param tls empty if the node is open to everybody who can reach it
+ * @param page how people get into the page, if the node is closed
  * @param notifications empty if this agent tells nobody
  * @param initialSettings what a cluster starts with if this agent founds it
  * @param leaseAddresses the host's addresses in further networks, at which it renews leases; empty for all that it has
@@ -44,6 +45,7 @@ public record AgentConfig(
         FencingConfig fencing,
         Optional<WatchdogConfig> watchdog,
         Optional<TlsConfig> tls,
+        PageConfig page,
         Optional<NotificationConfig> notifications,
         ClusterSettings initialSettings,
         Optional<List<String>> leaseAddresses,

@@ -81,6 +81,10 @@ final class AgentReader {
                         host.fencing.controllerOf(node).isPresent())
                 .read(dataDirectory);
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
+        PageConfig page = root.section("page").map(new PageReader(folder)::read).orElse(PageConfig.DEFAULTS);
+        if (root.has("page") && tls.isEmpty()) {
+            root.reject("page", "an open node has neither logins nor a certificate", "the section tls as well");
+        }
         Optional<NotificationConfig> notifications =
                 root.section("notifications").map(section -> new NotificationReader(folder).read(section));
         ClusterSettings initialSettings = root.section("initialSettings")
@@ -103,6 +107,7 @@ final class AgentReader {
                 host.fencing,
                 host.watchdog,
                 tls,
+                page,
                 notifications,
                 initialSettings,
                 leaseAddresses,

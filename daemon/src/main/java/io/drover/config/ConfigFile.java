@@ -13,6 +13,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Reads an agent's YAML configuration, whose keys are documented in {@code deploy/agent.example.yaml}. All errors are
@@ -61,6 +62,35 @@ public final class ConfigFile {
      */
     public static <T> T read(Path file, String kind, Function<Section, T> reader, Consumer<String> warnings) {
         return parse(text(file, kind), file, reader, warnings);
+    }
+
+    /**
+     * Reads a file of several things of one kind: YAML documents, a YAML list, or the rows of a table in CSV.
+     *
+     * @return at least one
+     * @throws ConfigException like {@link #read(Path, String, Function, Consumer)}
+     */
+    public static <T> List<T> readEach(Path file, String kind, Function<Section, T> reader) {
+        String text = text(file, kind);
+        ConfigProblems problems = new ConfigProblems(file);
+        boolean isTable = TableReader.isTable(file, text);
+        List<YamlNode> items = (isTable ? TableReader.read(text, problems) : YamlReader.readAll(text, problems))
+                .stream()
+                        .flatMap(node ->
+                                node instanceof YamlNode.Sequence list ? list.items().stream() : Stream.of(node))
+                        .filter(node -> !(node instanceof YamlNode.Scalar nothing
+                                && nothing.text().isEmpty()))
+                        .toList();
+        problems.throwIfAny();
+        if (isTable && items.isEmpty()) {
+            throw ConfigException.of(file, "has no row below the names of its columns", kind);
+        }
+        List<T> contents = (items.isEmpty() ? List.<YamlNode>of(YamlNode.Mapping.EMPTY) : items)
+                .stream()
+                        .map(item -> reader.apply(Section.root(item, problems)))
+                        .toList();
+        problems.throwIfAny();
+        return contents;
     }
 
     /** Reads the text of a file like {@link #read(Path, String, Function, Consumer)}. */

@@ -7,6 +7,7 @@ import io.drover.config.YamlNode.Scalar;
 import io.drover.config.YamlNode.Sequence;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Words;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +35,11 @@ public final class Section {
         this.path = path;
         this.problems = problems;
         this.absent = absent;
+    }
+
+    /** Stands in for a file that was not given. */
+    public static Section empty() {
+        return root(Mapping.EMPTY, new ConfigProblems(Path.of("")));
     }
 
     /** The whole file as a section. */

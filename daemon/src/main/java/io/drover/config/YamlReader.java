@@ -39,28 +39,36 @@ public final class YamlReader {
 
     /** Parses a single document and reports syntax errors. Empty text yields an empty mapping. */
     public static YamlNode read(String text, ConfigProblems problems) {
+        List<YamlNode> documents = readAll(text, problems);
+        if (documents.size() > 1) {
+            problems.add(documents.get(1).place(), "", "a second document begins", "one document");
+        }
+        return documents.isEmpty() ? Mapping.EMPTY : documents.get(0);
+    }
+
+    /** Parses any number of documents. After a syntax error, which it reports, there are none. */
+    static List<YamlNode> readAll(String text, ConfigProblems problems) {
         YAMLFactory factory = YAMLFactory.builder()
                 .streamReadConstraints(StreamReadConstraints.builder()
                         .maxNestingDepth(NESTING_MAX)
                         .build())
                 .build();
         try (YAMLParser parser = factory.createParser(text)) {
-            return new YamlReader(problems, parser).document();
+            return new YamlReader(problems, parser).documents();
         } catch (JsonProcessingException e) {
             problems.add(place(e), "", "malformed YAML: " + message(e), "YAML");
-            return Mapping.EMPTY;
+            return List.of();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
     }
 
-    private YamlNode document() throws IOException {
-        JsonToken first = parser.nextToken();
-        YamlNode root = first == null ? Mapping.EMPTY : node(first, "");
-        if (parser.nextToken() != null) {
-            problems.add(place(), "", "a second document begins", "one document");
+    private List<YamlNode> documents() throws IOException {
+        List<YamlNode> documents = new ArrayList<>();
+        for (JsonToken first = parser.nextToken(); first != null; first = parser.nextToken()) {
+            documents.add(node(first, ""));
         }
-        return root;
+        return documents;
     }
 
     private YamlNode node(JsonToken token, String path) throws IOException {

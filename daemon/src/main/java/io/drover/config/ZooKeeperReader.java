@@ -2,6 +2,7 @@ package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
@@ -65,7 +66,7 @@ final class ZooKeeperReader {
         if (servers.isEmpty()) {
             list.reject("is empty", "a mapping of server numbers to servers");
         } else if (section.has("id") && !servers.containsKey(id)) {
-            section.reject("id", id + " is not among the servers", "one of " + servers.keySet());
+            section.reject("id", id + " is not among the servers", "one of " + Summaries.all(servers.keySet()));
         }
         Optional<Duration> replaceAfter = section.optional("replaceAfter", REPLACE_AFTER);
         section.finish();

@@ -174,6 +174,7 @@ public final class DataDirectory implements AutoCloseable {
                 config.fencing(),
                 config.watchdog(),
                 config.tls(),
+                config.page(),
                 config.notifications(),
                 config.initialSettings(),
                 config.leaseAddresses(),

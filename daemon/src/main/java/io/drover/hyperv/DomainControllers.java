@@ -14,7 +14,7 @@ import javax.naming.directory.InitialDirContext;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Finds the domain controllers that a Kerberos login to Hyper-V depends on. Blocks. */
+/** Finds the domain controllers that logins depend on. Blocks. */
 public final class DomainControllers {
     private static final Logger LOG = LoggerFactory.getLogger(DomainControllers.class);
 
@@ -24,7 +24,12 @@ public final class DomainControllers {
     public static List<String> neededFor(HypervisorConfig.Hyperv config) {
         boolean isKerberos = config.login() instanceof Login.OwnTickets || config.login() instanceof Login.Keytab;
         String[] name = config.address().getHost().split("\\.", 2);
-        return isKerberos && name.length == 2 ? of(name[1], "dns:") : List.of();
+        return isKerberos && name.length == 2 ? of(name[1]) : List.of();
+    }
+
+    /** Returns the host names of a domain's controllers, sorted; empty if the host's name servers do not say. */
+    public static List<String> of(String domain) {
+        return of(domain, "dns:");
     }
 
     /** Asks the name servers of this JNDI address. */

@@ -12,6 +12,7 @@ import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.tls.ServerTrust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -161,11 +162,10 @@ final class HypervConnection {
 
     /** Trusts the system's CAs unless a file supplies others. */
     private static TrustManager[] trust(Optional<Path> file) throws IOException, GeneralSecurityException {
-        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         if (file.isEmpty()) {
-            trust.init((KeyStore) null);
-            return trust.getTrustManagers();
+            return ServerTrust.ofSystem();
         }
+        TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         try (InputStream in = Files.newInputStream(file.get())) {
             trust.init(authorities(in.readNBytes(TRUST_MAX)));
         } catch (IOException | GeneralSecurityException e) {

@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.text.Summaries;
 import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Locale;
@@ -33,7 +34,7 @@ public record AffinityRule(String name, Kind kind, List<VmId> vms, boolean enfor
         vms = List.copyOf(vms);
         if (vms.size() < 2 || Set.copyOf(vms).size() != vms.size()) {
             throw new IllegalArgumentException(
-                    "vms of rule '" + name + "': " + vms + " (expected: at least two, each once)");
+                    "vms of rule '" + name + "': " + Summaries.all(vms) + " (expected: at least two, each once)");
         }
     }
 

@@ -17,6 +17,16 @@ import java.util.Set;
  * <p>Within a phase, the coordinator writes what operators ask for. The owner writes what it observes: failures, a shutdown from inside, and the VM's definition. Each write is a compare-and-set.
  */
 public sealed interface Phase {
+    /** Says where the VM is, as a sentence for people. */
+    default String text() {
+        if (this instanceof Migrating migrating) {
+            return "it moves from " + migrating.source() + " to " + migrating.target();
+        } else if (this instanceof Assigned assigned) {
+            return "it is to start on " + assigned.owner();
+        }
+        return this instanceof Placed placed ? "it is on " + placed.owner() : "it has no host";
+    }
+
     /** Returns the nodes that may run the VM or are due to. */
     Set<NodeId> nodes();
 

@@ -85,12 +85,28 @@ public final class SettingDefinition {
             String from = format(least.get());
             return most.map(to -> from + " to " + format(to)).orElse("at least " + from);
         } else if (isList) {
-            return type == NodeId.class ? "nodes, separated by commas" : "VMs, separated by commas";
+            return listOf() + ", separated by commas";
         } else if (type == ReadySign.class) {
             return ReadySign.FORMS;
         }
-        List<String> words = type == boolean.class ? List.of("true", "false") : Words.of(constants());
+        List<String> words = choices();
         return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.get(words.size() - 1);
+    }
+
+    /** Returns all values that it takes; empty if it is no choice among a few. */
+    public List<String> choices() {
+        if (type == boolean.class) {
+            return List.of("true", "false");
+        }
+        return type.isEnum() ? Words.of(constants()) : List.of();
+    }
+
+    /** Returns "nodes" or "VMs" for a list of those; otherwise empty. */
+    public String listOf() {
+        if (!isList) {
+            return "";
+        }
+        return type == NodeId.class ? "nodes" : "VMs";
     }
 
     /**

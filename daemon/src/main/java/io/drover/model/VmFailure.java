@@ -9,7 +9,8 @@ import java.time.Instant;
  * @param generation the VM's generation at the time, shared by all failures during one stay on a node; 0 if unknown
  */
 public record VmFailure(Instant at, NodeId node, String reason, long generation) {
-    private static final String NODE_LOST = "its node was lost";
+    /** The reason of a failover, as it is stored and sent. */
+    public static final String NODE_LOST = "its node was lost";
 
     /** Creates the entry of a failover. */
     public static VmFailure failover(Instant at, NodeId lost, long generation) {

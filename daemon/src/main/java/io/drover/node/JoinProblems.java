@@ -24,7 +24,7 @@ final class JoinProblems {
                 Problem.of(
                         ProblemKind.REFUSED,
                         what,
-                        "another host had that name last" + place + ", and it is not proved yet that it runs no VMs",
+                        "another host had that name last" + place + ", and it is not sure yet that it runs no VMs",
                         "wait: the cluster looks for the proof by itself ('drover node show " + self.id() + "')",
                         "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is off for good",
                         "give this host a name of its own, if it is not",

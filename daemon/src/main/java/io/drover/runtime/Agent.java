@@ -203,7 +203,17 @@ final class Agent implements AutoCloseable {
         }
         security.ifPresent(own -> services.add(own.start(access, coordination)));
         closing.add("grpc", GrpcPort.open(config.grpc(), tls, services));
-        closing.add("http", StatusPages.open(config, tls, access, service, channels, metrics, loop, node));
+        closing.add(
+                "http",
+                StatusPages.open(
+                        config,
+                        security.flatMap(AgentTls::pageAccess),
+                        access,
+                        service,
+                        channels,
+                        metrics,
+                        loop,
+                        node));
         OwnServer server =
                 closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor, memory));
         LeaveForGood leave = new LeaveForGood(

@@ -2,12 +2,17 @@ package io.drover.runtime;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.access.AccessServer;
+import io.drover.api.access.Directory;
 import io.drover.api.access.Invitations;
 import io.drover.api.access.LedgerExchange;
+import io.drover.api.access.LoginLinks;
+import io.drover.api.access.Logins;
 import io.drover.api.access.TlsProbe;
+import io.drover.api.http.PageAccess;
 import io.drover.config.AgentConfig;
 import io.drover.config.TlsConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
+import io.drover.hyperv.DomainControllers;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
@@ -24,6 +29,7 @@ import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeCertificates;
 import io.drover.tls.NodeTls;
+import io.drover.tls.PageKeys;
 import io.drover.tls.TlsKeys;
 import io.drover.transport.AgentCredentials;
 import io.drover.transport.Channels;
@@ -43,6 +49,8 @@ final class AgentTls implements AutoCloseable {
     private final AgentConfig config;
     private final NodeCertificates certificates;
     private final NodeTls tls;
+    private final PageKeys pageKeys;
+    private final Logins logins;
     private volatile InstantSource clock;
     private final Reasons reasons;
     private final List<Channels> channels = new CopyOnWriteArrayList<>();
@@ -77,7 +85,17 @@ final class AgentTls implements AutoCloseable {
         this.tls = new NodeTls(settings.folder(), certificates.keys(), settings.mode());
 
         this.reasons = reasons;
-        this.probe = TlsProbe.of(tls, Optional.empty(), now());
+        this.pageKeys = new PageKeys(tls.keys(), config.page().certificate());
+        this.logins = new Logins(
+                certificates,
+                config.page()
+                        .directory()
+                        .map(domain -> new Directory(domain, () -> DomainControllers.of(domain.name()))),
+                config.page().loginLifetime(),
+                this::now,
+                reasons::tell);
+        // An unusable certificate for the page is a warning, and keeps no agent from starting.
+        this.probe = TlsProbe.of(tls, failureOf(() -> pageKeys.refresh(now())), now());
         this.upkeep = new EventLoop("drover-certificates", wallClock, Thread.NORM_PRIORITY);
         certificates.onChange(() -> channels.forEach(Channels::reconnect));
     }
@@ -100,6 +118,13 @@ final class AgentTls implements AutoCloseable {
 
     NodeTls tls() {
         return tls;
+    }
+
+    /** Returns how the page tells who asks; empty while the node takes callers without a certificate. */
+    Optional<PageAccess> pageAccess() {
+        return tls.mode().acceptsPlain()
+                ? Optional.empty()
+                : Optional.of(new PageAccess(tls.keys(), pageKeys.context(), logins));
     }
 
     ProbeStatus probe() {
@@ -134,6 +159,9 @@ final class AgentTls implements AutoCloseable {
                 certificates,
                 exchange,
                 invitations,
+                logins,
+                new LoginLinks(
+                        logins, config.advertisedHttp().toString(), !tls.mode().acceptsPlain()),
                 name -> name.equals(config.node().value())
                         || cluster.agent(new NodeId(name)).isPresent(),
                 reasons::tell);
@@ -151,14 +179,25 @@ final class AgentTls implements AutoCloseable {
         });
     }
 
-    private void refresh(LedgerExchange exchange) {
-        Optional<String> failure = Optional.empty();
+    private interface Upkeep {
+        void run() throws IOException;
+    }
+
+    private static Optional<String> failureOf(Upkeep upkeep) {
         try {
+            upkeep.run();
+            return Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(String.valueOf(e.getMessage()));
+        }
+    }
+
+    private void refresh(LedgerExchange exchange) {
+        Optional<String> failure = failureOf(() -> {
             exchange.run();
             certificates.refresh();
-        } catch (IOException e) {
-            failure = Optional.of(String.valueOf(e.getMessage()));
-        }
+            pageKeys.refresh(now());
+        });
         ProbeStatus next = TlsProbe.of(tls, failure, now());
         if (next.level() != probe.level() || !next.evidence().equals(probe.evidence())) {
             probe = next;

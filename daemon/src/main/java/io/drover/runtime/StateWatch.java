@@ -96,14 +96,14 @@ final class StateWatch {
         String why = switch (state) {
             case UP -> "reports and takes VMs";
             case PAUSED -> "takes no VMs until it is resumed";
-            case JOINING -> node.report().isPresent() ? "holds no lease" : "has a session, no report yet";
+            case JOINING -> node.report().isPresent() ? "holds no lease" : "has not reported yet";
             case ISOLATED ->
                 node.heard()
                         .map(heard -> "no report for "
                                 + Duration.between(heard.at(), view.now()).toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "was lost too often";
-            case DOWN -> "proved to run no VMs";
+            case DOWN -> "runs no VMs";
         };
         return Reason.of(
                 severity, Topic.NODE, node.id(), words(before) + " -> " + words(state.name()) + " (" + why + ")");

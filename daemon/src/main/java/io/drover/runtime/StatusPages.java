@@ -2,6 +2,7 @@ package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.ProblemTrailer;
+import io.drover.api.http.PageAccess;
 import io.drover.api.http.PageServer;
 import io.drover.api.http.Pages;
 import io.drover.api.http.Query;
@@ -19,7 +20,6 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListOperationsRequest;
 import io.drover.runtime.process.EventLoop;
-import io.drover.tls.NodeTls;
 import io.drover.transport.Channels;
 import io.grpc.Channel;
 import io.grpc.MethodDescriptor;
@@ -65,7 +65,7 @@ final class StatusPages implements Pages {
     /** Starts serving the pages. */
     static PageServer open(
             AgentConfig config,
-            Optional<NodeTls> tls,
+            Optional<PageAccess> closed,
             AgentAccess access,
             ClusterServiceServer service,
             Channels channels,
@@ -87,7 +87,7 @@ final class StatusPages implements Pages {
                 new InetSocketAddress(
                         OwnName.listeningFor(config.http().host()),
                         config.http().port()),
-                tls.filter(own -> !own.mode().acceptsPlain()).map(NodeTls::keys),
+                closed,
                 pages);
     }
 

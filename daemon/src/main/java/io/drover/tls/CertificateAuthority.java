@@ -34,7 +34,6 @@ import org.bouncycastle.cert.jcajce.JcaX509ExtensionUtils;
 import org.bouncycastle.cert.jcajce.JcaX509v3CertificateBuilder;
 import org.bouncycastle.operator.OperatorCreationException;
 import org.bouncycastle.operator.jcajce.JcaContentSignerBuilder;
-import org.bouncycastle.util.IPAddress;
 
 /** A cluster's own certificate authority. Keys are ECDSA P-256. Thread-safe. */
 public record CertificateAuthority(CertifiedKey root) {
@@ -50,12 +49,13 @@ public record CertificateAuthority(CertifiedKey root) {
     private static final int KEY_BITS = 256;
 
     /** Creates the authority of a new cluster. */
-    public static CertificateAuthority create(String cluster, Instant now) {
+    public static CertificateAuthority create(String cluster, AuthorityNames names, Instant now) {
         X500Principal name = new X500Principal("CN=Drover authority,O=" + Rdn.escapeValue(cluster));
         try {
             KeyPair pair = newKeyPair();
             X509v3CertificateBuilder builder = builder(name, name, pair, now, ROOT_LIFETIME)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
+                    .addExtension(Extension.nameConstraints, true, names.constraints())
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
             X509Certificate signed = sign(builder, new CertifiedKey(pair.getPrivate(), List.of()));
             return new CertificateAuthority(new CertifiedKey(pair.getPrivate(), List.of(signed)));
@@ -67,7 +67,8 @@ public record CertificateAuthority(CertifiedKey root) {
     /**
      * Creates a key and certifies it.
      *
-     * @param hosts the names and addresses under which the holder serves; empty for a client
+     * @param hosts the names and addresses under which the holder serves; empty for a client. Those outside the
+     *     {@link AuthorityNames} are left out, because they would make the whole certificate invalid.
      */
     public CertifiedKey issue(CertificateSubject subject, Collection<String> hosts, Instant now, Duration lifetime) {
         X509Certificate issuer = root.certificate();
@@ -98,17 +99,14 @@ public record CertificateAuthority(CertifiedKey root) {
                         Extension.subjectAlternativeName,
                         false,
                         new GeneralNames(hosts.stream()
-                                .map(CertificateAuthority::alternativeName)
+                                .filter(host -> AuthorityNames.covers(issuer, host))
+                                .map(AuthorityNames::nameOf)
                                 .toArray(GeneralName[]::new)));
             }
             return new CertifiedKey(pair.getPrivate(), List.of(sign(builder, root), issuer));
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
             throw new IllegalStateException("no certificate can be issued to " + subject.name(), e);
         }
-    }
-
-    private static GeneralName alternativeName(String host) {
-        return new GeneralName(IPAddress.isValid(host) ? GeneralName.iPAddress : GeneralName.dNSName, host);
     }
 
     private static KeyPair newKeyPair() throws GeneralSecurityException, IOException {

@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -25,7 +26,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The certificates that a cluster has issued or revoked, by serial number. Agents merge their ledgers in any order with
+ * The certificates that a cluster has issued or revoked, by serial number, and the logins to its page. Agents merge their ledgers in any order with
  * the same result, so a revocation needs no quorum and survives the loss of all records. Immutable.
  */
 public final class CertificateLedger {
@@ -40,6 +41,13 @@ public final class CertificateLedger {
     /** An expired certificate stays listed for a while, because another node's clock may be behind. */
     private static final Duration KEPT = Duration.ofDays(90);
 
+    /** No connection outlives a login, so its line can go soon. */
+    private static final Duration LOGIN_KEPT = Duration.ofHours(1);
+
+    /** What the role of a login begins with. */
+    private static final String LOGIN = "login:";
+
+    private static final int SERIAL_BYTES_MAX = 20;
     private static final Pattern LINE = Pattern.compile("([0-9a-f]{1,40}) (valid|revoked) (\\S+) (\\S+) (.+)");
 
     /** Of two lines for one certificate, the greater wins. */
@@ -58,9 +66,9 @@ public final class CertificateLedger {
     }
 
     /**
-     * One certificate.
+     * One certificate or login.
      *
-     * @param serial lower-case hexadecimal without leading zeros
+     * @param serial lower-case hexadecimal without leading zeros; of a login, the digest of its secret
      */
     public record Line(String serial, boolean isRevoked, Instant expires, String role, String name) {
         public static Line of(X509Certificate certificate, CertificateSubject subject) {
@@ -70,6 +78,16 @@ public final class CertificateLedger {
                     certificate.getNotAfter().toInstant(),
                     subject.role().toString(),
                     subject.name());
+        }
+
+        /** Returns the line of a login, which does not give its secret away. */
+        public static Line ofLogin(String secret, String name, AccessRole role, Instant expires) {
+            return new Line(serialOfLogin(secret), false, expires, LOGIN + role, name);
+        }
+
+        /** Returns the role of a login; empty for a certificate. */
+        public Optional<AccessRole> loginRole() {
+            return role.startsWith(LOGIN) ? AccessRole.named(role.substring(LOGIN.length())) : Optional.empty();
         }
 
         private boolean isOfNode() {
@@ -88,6 +106,16 @@ public final class CertificateLedger {
 
     public static String serialOf(X509Certificate certificate) {
         return certificate.getSerialNumber().abs().toString(16);
+    }
+
+    private static String serialOfLogin(String secret) {
+        return HexFormat.of().formatHex(Sha256.digest(secret.getBytes(StandardCharsets.UTF_8)), 0, SERIAL_BYTES_MAX);
+    }
+
+    /** Returns the line of the login with this secret, even if it has ended. */
+    public Optional<Line> login(String secret) {
+        return Optional.ofNullable(lines.get(serialOfLogin(secret)))
+                .filter(line -> line.loginRole().isPresent());
     }
 
     /** Reads a file; a missing one is empty. A damaged one fails, because it may hide a revocation. */
@@ -152,7 +180,9 @@ public final class CertificateLedger {
     /** Drops the certificates of people that expired long ago. Those of nodes can still renew leases, and say who is shut out. */
     public CertificateLedger pruned(Instant now) {
         return EMPTY.with(lines.values().stream()
-                .filter(line -> line.expires().isAfter(now.minus(KEPT)) || line.isOfNode())
+                .filter(line ->
+                        line.expires().isAfter(now.minus(line.loginRole().isPresent() ? LOGIN_KEPT : KEPT))
+                                || line.isOfNode())
                 .toList());
     }
 

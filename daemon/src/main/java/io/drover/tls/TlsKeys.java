@@ -264,9 +264,13 @@ public final class TlsKeys {
 
     /** Returns a JDK context for peers with at least this role. It follows later reloads. */
     public SSLContext context(AccessRole least) {
+        return context(keyManager, least);
+    }
+
+    SSLContext context(KeyManager shown, AccessRole least) {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(new KeyManager[] {keyManager}, new TrustManager[] {trustManager(least)}, null);
+            context.init(new KeyManager[] {shown}, new TrustManager[] {trustManager(least)}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new AssertionError("Java 17 has TLS 1.3", e);

@@ -12,7 +12,7 @@ public final class TrialKeys {
 
     /** Installs a new authority in each data folder, and writes an administrator's credentials. */
     public static void write(String cluster, List<Path> dataFolders, Path credentials, Instant now) throws IOException {
-        CertificateAuthority authority = CertificateAuthority.create(cluster, now);
+        CertificateAuthority authority = CertificateAuthority.create(cluster, AuthorityNames.LOCAL, now);
         for (Path folder : dataFolders) {
             new TlsFolder(folder.resolve("tls")).install(authority);
         }

@@ -64,9 +64,8 @@ public final class TargetInquiries {
     /** Returns the target hypervisor's objections to a guest, as described by this node's hypervisor. */
     List<Objection> compared(Question question, byte[] guest) {
         NodeId target = question.target();
-        String address = place.node()
-                .address(target)
-                .orElseThrow(() -> silentTarget(target, "it has no session, so that it cannot be reached"));
+        String address =
+                place.node().address(target).orElseThrow(() -> silentTarget(target, "its agent is not connected"));
         CheckGuestRequest request = CheckGuestRequest.newBuilder()
                 .setVm(question.vm().value())
                 .setGuest(ByteString.copyFrom(guest))
@@ -101,7 +100,7 @@ public final class TargetInquiries {
     Reception reception(VmSpec vm, Question question) {
         Optional<String> address = place.node().address(question.target());
         if (address.isEmpty()) {
-            return unknown(question.target(), "it has no session, so that it cannot be reached");
+            return unknown(question.target(), "its agent is not connected");
         }
         CheckReceptionRequest request = CheckReceptionRequest.newBuilder()
                 .setOffer(OfferCodec.toWire(offer(vm)))

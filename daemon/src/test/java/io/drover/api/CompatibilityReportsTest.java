@@ -134,7 +134,7 @@ class CompatibilityReportsTest {
         isNotKnown(
                 report(plan(move("web", MoveKind.MOVE_KIND_LIVE)), node -> Optional.empty())
                         .orElseThrow(),
-                "no session");
+                "is not connected");
     }
 
     @Test

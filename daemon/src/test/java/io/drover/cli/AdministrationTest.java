@@ -94,9 +94,9 @@ class AdministrationTest {
         assertThat(no.exit()).isEqualTo(1);
         assertThat(no.err()).isEqualTo("""
                         fence node node1 (Paused, heard 0.4 s ago)
-                          - the voters revoke its lease; its fencing device, if it has one, switches it off
+                          - the voters end its lease; its fencing device, if it has one, switches it off
                           - these are turned off there without a shutdown: web1
-                          - once it is proved to run no VMs, they start on other nodes
+                          - once it is sure to run no VMs, they start on other nodes
                         to do it, type node1: nothing was changed
                         """);
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
@@ -216,12 +216,11 @@ class AdministrationTest {
     }
 
     @Test
-    void aRuleIsAddedInPlaceOfTheOneOfItsName() {
+    void aRuleIsAddedAfterTheClusterHasSaidWhatThatDoes() {
         Run.Result result = at("y").drover("rules", "add", "shop", "separate", "sql1", "web9", "--enforced");
         assertThat(result.exit()).isZero();
         assertThat(result.err())
-                .contains(
-                        "add rule shop: separate sql1, web9, enforced\n  in place of: together sql1, web1, enforced\n")
+                .contains("add rule shop: separate sql1, web9, enforced\n  " + FakeCluster.EFFECT + "\n")
                 .contains("the cluster has no VM web9 yet");
         assertThat(cluster.requests(AddRuleRequest.class).get(1).getRule())
                 .isEqualTo(AdministrationSamples.rule("shop", AffinityKind.AFFINITY_KIND_SEPARATE, true).toBuilder()

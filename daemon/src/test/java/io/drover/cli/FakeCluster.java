@@ -493,7 +493,7 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
 
     @Override
     public void addRule(AddRuleRequest request, StreamObserver<AddRuleResponse> observer) {
-        List<String> effects = effects(request.getContext().getDryRun());
+        List<String> effects = List.of(EFFECT);
         answer(
                 request,
                 observer,

@@ -5,19 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.drover.cli.shell.ExitCode;
 import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class SeveralVmsTest {
@@ -79,5 +87,91 @@ class SeveralVmsTest {
         assertThat(cluster.requests(AddVmRequest.class))
                 .extracting(request -> request.getSpec().getName())
                 .containsExactly("vm01");
+    }
+
+    private Run.Result addFrom(String name, String text, Charset charset) throws IOException {
+        Path file = Files.writeString(home.resolve(name), text, charset);
+        return new Run(home).agents(cluster.address()).drover("vm", "add", "-f", file.toString());
+    }
+
+    static Stream<Arguments> files() {
+        Charset utf8 = StandardCharsets.UTF_8;
+        return Stream.of(
+                Arguments.of(
+                        "vms.yaml",
+                        "---\nname: a\nmemory: 1GiB\n---\nname: b\nmemory: 2GiB\npreferred: [hv1, hv2]\n---\n",
+                        utf8),
+                Arguments.of(
+                        "vms.yaml",
+                        "- {name: a, memory: 1GiB}\n- {name: b, memory: 2GiB, preferred: [hv1, hv2]}\n",
+                        utf8),
+                Arguments.of(
+                        "vms.csv", "\ufeffName,Memory,Preferred\r\na,1GiB,\r\nb,2GiB,\"hv1, hv2\"\r\n,,\r\n", utf8),
+                Arguments.of("vms.CSV", "sep=;\nname;memory;preferred;preferred;\na;1GiB\nb; 2GiB ;hv1;hv2;", utf8),
+                Arguments.of(
+                        "vms.csv",
+                        "#TYPE Selected.VM\r\n\"Name\",\"Memory\",\"Preferred\"\r\n\"a\",\"1GiB\",\"\"\r\n\"b\",\"2GiB\",\"hv1,hv2\"\r\n",
+                        utf8),
+                Arguments.of(
+                        "vms.txt",
+                        "\ufeffname\tmemory\tpreferred\r\na\t1GiB\t\r\nb\t2GiB\thv1,hv2\r\n",
+                        StandardCharsets.UTF_16LE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("files")
+    void aFileMayDescribeManyVms(String name, String text, Charset charset) throws IOException {
+        Run.Result result = addFrom(name, text, charset);
+
+        assertThat(result.exit()).as(result.err()).isZero();
+        assertThat(cluster.requests(AddVmRequest.class))
+                .extracting(AddVmRequest::getSpec)
+                .extracting(
+                        spec -> spec.getName() + " " + (spec.getMemory() >> 30) + " " + spec.getPreferredOwnersList())
+                .containsExactly("a 1 []", "b 2 [hv1, hv2]");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "name,memory/a,1GiB/b,much | vms.csv:3:2",
+                "name,memroy/a,1GiB | did you mean 'memory'",
+                "name,memory/a,1GiB,extra | column without a name",
+                "name,memory/a,1GiB/,2GiB | VM number 2 of the file has no name",
+                "name/a/A | named twice",
+                "name,disk/a,one.vhdx/b,one.vhdx | several are given one.vhdx",
+                "name,memory/\"a,1GiB | quotation mark",
+                "name,memory | has no row"
+            })
+    void aWrongTableAddsNothingAndNamesTheCause(String rows, String cause) throws IOException {
+        Run.Result result = addFrom("vms.csv", rows.replace('/', '\n'), StandardCharsets.UTF_8);
+
+        assertThat(result.exit()).isEqualTo(ExitCode.USAGE.number());
+        assertThat(result.err()).contains(cause);
+        assertThat(cluster.requests(AddVmRequest.class)).isEmpty();
+    }
+
+    @Test
+    void aPatternAddsWhatTheHostsHave() {
+        DiscoverVmsResponse.Builder found = DiscoverVmsResponse.newBuilder();
+        List.of("sql1", "SQL2", "mail")
+                .forEach(name -> found.addVmsBuilder().setName(name).setBestCare(Care.CARE_PROTECTED));
+        cluster.discovered(found.build());
+
+        drover("vm add sql*");
+
+        assertThat(cluster.requests(AddVmRequest.class))
+                .extracting(request -> request.getSpec().getName())
+                .containsExactly("sql1", "SQL2");
+    }
+
+    @Test
+    void settingsReachSeveralVms() {
+        drover("vm set db.1 web* priority=high");
+
+        assertThat(cluster.requests(SetVmRequest.class))
+                .extracting(request -> request.getVm() + request.getValuesMap())
+                .containsExactly("db.1{priority=high}", "Web1{priority=high}", "web2{priority=high}");
     }
 }

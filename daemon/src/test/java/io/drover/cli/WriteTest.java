@@ -296,7 +296,8 @@ class WriteTest {
         assertThat(addFrom(file, "cpus: 1\nmemory: 2XiB\n")).contains("vm.yaml:2:9: memory: ", "'2XiB'");
         assertThat(addFrom(file, "memory: {a: b}\n")).contains("vm.yaml:1:9: memory: is a mapping");
         assertThat(addFrom(file, "memory: 1GiB\nmemory: 2GiB\n")).contains("vm.yaml:2:", "memory");
-        assertThat(addFrom(file, "- a\n")).contains("vm.yaml:1:1: is a list (expected: a mapping of keys to values)");
+        assertThat(addFrom(file, "- a\n"))
+                .contains("vm.yaml:1:3: is a single value (expected: a mapping of keys to values)");
 
         assertThat(cluster.requests()).isEmpty();
     }

@@ -30,7 +30,7 @@ class NodeCertificatesTest {
     @BeforeEach
     void create(@TempDir Path root) throws IOException {
         folder = new TlsFolder(root);
-        folder.install(CertificateAuthority.create("test", now));
+        folder.install(CertificateAuthority.create("test", AuthorityNames.LOCAL, now));
         certificates = open(NODE);
         first = certificates.keys().identity();
     }
@@ -145,8 +145,8 @@ class NodeCertificatesTest {
 
     @Test
     void agentOfAnotherAuthorityDoesNotPassForLeases() {
-        CertifiedKey foreign =
-                CertificateAuthority.create("test", now).issue(NODE, List.of("hv1"), now, Duration.ofDays(1));
+        CertifiedKey foreign = CertificateAuthority.create("test", AuthorityNames.LOCAL, now)
+                .issue(NODE, List.of("hv1"), now, Duration.ofDays(1));
 
         assertThatThrownBy(() -> certificates
                         .keys()

@@ -12,7 +12,8 @@ public final class TestPki {
     public static final String CLUSTER = "test";
 
     private final Path root;
-    private final CertificateAuthority authority = CertificateAuthority.create(CLUSTER, Instant.now());
+    private final CertificateAuthority authority =
+            CertificateAuthority.create(CLUSTER, AuthorityNames.LOCAL, Instant.now());
 
     public TestPki(Path root) {
         this.root = root;

@@ -38,7 +38,7 @@ final class AgentBench extends Bench {
     @Option(names = "--idle", defaultValue = "30", description = "Seconds before memory is measured. Default: 30.")
     private int idleSeconds;
 
-    @Option(names = "--hypervisor", defaultValue = "qemu", description = "qemu, sim or hyperv. Default: qemu.")
+    @Option(names = "--hypervisor", defaultValue = "qemu", description = "qemu, sim or hyperv-emulated. Default: qemu.")
     private String hypervisor = "qemu";
 
     @Option(

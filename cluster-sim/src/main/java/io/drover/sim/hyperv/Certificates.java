@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv;
 
 import io.drover.tls.AccessRole;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.CertifiedKey;
@@ -71,7 +72,7 @@ final class Certificates {
 
     private void make(List<String> names) throws IOException, GeneralSecurityException {
         Instant now = InstantSource.system().instant();
-        CertificateAuthority authority = CertificateAuthority.create("emulated hosts", now);
+        CertificateAuthority authority = CertificateAuthority.create("emulated hosts", new AuthorityNames(names), now);
         List<String> hosts = Stream.concat(Stream.of("127.0.0.1", "localhost"), names.stream())
                 .toList();
         write(server(), authority.issue(subject("hosts"), hosts, now, CertificateAuthority.LIFETIME));

@@ -13,6 +13,10 @@ import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
+import io.drover.proto.v1.CreateLoginLinkRequest;
+import io.drover.proto.v1.CreateLoginLinkResponse;
+import io.drover.proto.v1.EndLoginsRequest;
+import io.drover.proto.v1.EndLoginsResponse;
 import io.drover.proto.v1.ExchangeLedgerRequest;
 import io.drover.proto.v1.ExchangeLedgerResponse;
 import io.drover.proto.v1.IssueCertificateRequest;
@@ -21,12 +25,14 @@ import io.drover.proto.v1.JoinRequest;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.ListCertificatesRequest;
 import io.drover.proto.v1.ListCertificatesResponse;
+import io.drover.proto.v1.ListLoginsRequest;
+import io.drover.proto.v1.ListLoginsResponse;
+import io.drover.proto.v1.LoginStatus;
 import io.drover.proto.v1.RenewCertificateRequest;
 import io.drover.proto.v1.RenewCertificateResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.RevokeCertificateRequest;
 import io.drover.proto.v1.RevokeCertificateResponse;
-import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateLedger.Line;
@@ -35,17 +41,23 @@ import io.drover.tls.CertifiedKey;
 import io.drover.tls.NodeCertificates;
 import io.drover.tls.TlsKeys;
 import io.grpc.stub.StreamObserver;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
-import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
-/** Issues, lists and revokes certificates, and admits new hosts. Must be served behind {@link Authorization}. Thread-safe. */
+/**
+ * Issues, lists and revokes certificates and logins, and admits new hosts. Must be served behind {@link Authorization}.
+ * Thread-safe.
+ */
 public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase {
-    private static final Pattern NAME = Pattern.compile("[\\p{L}\\p{N}][\\p{L}\\p{M}\\p{N} ._@'\\\\-]{0,63}");
     private static final Duration LIFETIME_MIN = Duration.ofMinutes(1);
     private static final Duration LIFETIME_MAX = CertificateAuthority.LIFETIME.multipliedBy(10);
 
@@ -53,6 +65,8 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     private final TlsKeys keys;
     private final LedgerExchange exchange;
     private final Invitations invitations;
+    private final Logins logins;
+    private final LoginLinks links;
     private final Predicate<String> isRunning;
     private final Consumer<Reason> events;
 
@@ -61,12 +75,16 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
             NodeCertificates certificates,
             LedgerExchange exchange,
             Invitations invitations,
+            Logins logins,
+            LoginLinks links,
             Predicate<String> isRunning,
             Consumer<Reason> events) {
         this.certificates = certificates;
         this.keys = certificates.keys();
         this.exchange = exchange;
         this.invitations = invitations;
+        this.logins = logins;
+        this.links = links;
         this.isRunning = isRunning;
         this.events = events;
     }
@@ -75,15 +93,9 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     public void issueCertificate(IssueCertificateRequest request, StreamObserver<IssueCertificateResponse> out) {
         answer(out, () -> {
             requireAuthority();
-            AccessRole role = AccessRole.named(request.getRole())
-                    .filter(found -> found != AccessRole.AGENT)
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "role '" + request.getRole() + "' (expected: viewer, operator or administrator)"));
+            Person holder = Person.of(request.getName(), request.getRole());
             Duration lifetime =
                     request.hasLifetime() ? Times.fromProto(request.getLifetime()) : CertificateAuthority.LIFETIME;
-            require(
-                    NAME.matcher(request.getName()).matches(),
-                    "the name is not valid (expected: up to 64 letters, digits, spaces or ._@'\\-)");
             require(
                     lifetime.compareTo(LIFETIME_MIN) >= 0 && lifetime.compareTo(LIFETIME_MAX) <= 0,
                     "the lifetime is out of range (expected: 1m to 3650d)");
@@ -94,7 +106,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
                 return IssueCertificateResponse.getDefaultInstance();
             }
             CertificateSubject subject = new CertificateSubject(
-                    request.getName(), role, keys.subject().cluster());
+                    holder.name(), holder.role(), keys.subject().cluster());
             CertifiedKey issued = certificates.issue(subject, lifetime);
             Line line = Line.of(issued.certificate(), subject);
             audit(request.getContext(), describe(line) + " is issued");
@@ -112,6 +124,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
             exchange.run();
             return ListCertificatesResponse.newBuilder()
                     .addAllCertificates(keys.ledger().lines().values().stream()
+                            .filter(line -> line.loginRole().isEmpty())
                             .sorted(Comparator.comparing(Line::name).thenComparing(Line::expires))
                             .map(AccessServer::toProto)
                             .toList())
@@ -124,16 +137,77 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
         answer(out, () -> {
             exchange.run();
             List<Line> lines = Revocations.of(keys.ledger(), request.getCertificate(), request.getForce(), isRunning);
-            RevokeCertificateResponse.Builder answer = RevokeCertificateResponse.newBuilder();
-            lines.forEach(line -> answer.addEffects(describe(line) + " is revoked"));
-            if (!request.getContext().getDryRun()) {
-                certificates.merge(lines);
-                answer.getEffectsList().forEach(effect -> audit(request.getContext(), effect));
-                if (!exchange.run()) {
-                    answer.addEffects("only " + keys.subject().name() + " knows so far; repeat this on another node");
-                }
+            // Whoever had a certificate may have logged in with it.
+            Set<String> holders = lines.stream().map(Line::name).collect(Collectors.toSet());
+            List<Line> ofHolders = logins.all().stream()
+                    .filter(line -> holders.contains(line.name()))
+                    .toList();
+            return RevokeCertificateResponse.newBuilder()
+                    .addAllEffects(revoke(
+                            request.getContext(),
+                            Stream.concat(lines.stream(), ofHolders.stream()).toList()))
+                    .build();
+        });
+    }
+
+    /** Returns the effects. */
+    private List<String> revoke(RequestContext context, List<Line> lines) throws IOException {
+        List<String> effects = lines.stream()
+                .map(line -> line.loginRole().isPresent()
+                        ? line.name() + " is logged out of the page"
+                        : describe(line) + " is revoked")
+                .distinct()
+                .collect(Collectors.toCollection(ArrayList::new));
+        if (!context.getDryRun()) {
+            certificates.merge(lines.stream().map(Line::revoked).toList());
+            logins.dropLinksOf(lines.stream().map(Line::name).toList());
+            effects.forEach(effect -> audit(context, effect));
+            if (!exchange.run()) {
+                effects.add("only " + keys.subject().name() + " knows so far; repeat this on another node");
             }
+        }
+        return effects;
+    }
+
+    @Override
+    public void createLoginLink(CreateLoginLinkRequest request, StreamObserver<CreateLoginLinkResponse> out) {
+        answer(
+                out,
+                () -> links.create(
+                        request, Authorization.CALLER.get().orElseThrow(), what -> audit(request.getContext(), what)));
+    }
+
+    @Override
+    public void listLogins(ListLoginsRequest request, StreamObserver<ListLoginsResponse> out) {
+        answer(out, () -> {
+            exchange.run();
+            ListLoginsResponse.Builder answer = ListLoginsResponse.newBuilder();
+            logins.all()
+                    .forEach(line -> answer.addLogins(LoginStatus.newBuilder()
+                            .setName(line.name())
+                            .setRole(Logins.personOf(line).role().toString())
+                            .setExpires(Times.toProto(line.expires()))));
             return answer.build();
+        });
+    }
+
+    @Override
+    public void endLogins(EndLoginsRequest request, StreamObserver<EndLoginsResponse> out) {
+        answer(out, () -> {
+            exchange.run();
+            List<Line> lines = logins.all().stream()
+                    .filter(line -> line.name().equalsIgnoreCase(request.getName()))
+                    .toList();
+            if (lines.isEmpty()) {
+                throw new ProblemException(Problem.of(
+                        ProblemKind.USAGE,
+                        "nobody is logged out",
+                        "'" + request.getName() + "' is not logged in",
+                        "drover page logins"));
+            }
+            return EndLoginsResponse.newBuilder()
+                    .addAllEffects(revoke(request.getContext(), lines))
+                    .build();
         });
     }
 

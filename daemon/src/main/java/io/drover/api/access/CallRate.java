@@ -4,7 +4,6 @@ import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
 /** Limits the rate of each caller by the generic cell rate algorithm. A refused call does not count. Thread-safe. */
@@ -26,7 +25,12 @@ public final class CallRate {
      * @param nanoTime a monotonic clock
      */
     public CallRate(int perSecond, int burst, LongSupplier nanoTime) {
-        this.intervalNanos = TimeUnit.SECONDS.toNanos(1) / perSecond;
+        this(Duration.ofSeconds(1).dividedBy(perSecond), burst, nanoTime);
+    }
+
+    /** Takes the time between two calls in place of their number in a second. */
+    public CallRate(Duration interval, int burst, LongSupplier nanoTime) {
+        this.intervalNanos = interval.toNanos();
         this.burstNanos = (burst - 1) * intervalNanos;
         this.nanoTime = nanoTime;
     }

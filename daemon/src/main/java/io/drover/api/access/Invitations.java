@@ -6,6 +6,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
+import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
@@ -102,7 +103,9 @@ public final class Invitations {
                     "no token is created",
                     "'" + host + "' has " + found.size() + " ZooKeeper servers (expected: one)",
                     "name one of "
-                            + all.values().stream().map(ServerAddress::host).toList()));
+                            + Summaries.all(all.values().stream()
+                                    .map(ServerAddress::host)
+                                    .toList())));
         }
         return found.get(0);
     }

@@ -29,12 +29,14 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getExplainVmMethod(),
                 ClusterServiceGrpc.getDiscoverVmsMethod(),
                 ClusterServiceGrpc.getGetCapacityMethod(),
+                ClusterServiceGrpc.getGetBackupMethod(),
                 ClusterServiceGrpc.getListOperationsMethod(),
                 ClusterServiceGrpc.getGetOperationMethod(),
                 ClusterServiceGrpc.getWatchOperationMethod(),
                 ClusterServiceGrpc.getListEventsMethod(),
                 ClusterServiceGrpc.getGetIncidentMethod(),
                 ClusterServiceGrpc.getWatchEventsMethod(),
+                AccessServiceGrpc.getCreateLoginLinkMethod(),
                 HealthGrpc.getCheckMethod(),
                 HealthGrpc.getWatchMethod(),
                 ServerReflectionGrpc.getServerReflectionInfoMethod());
@@ -46,6 +48,8 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getBalanceMethod(),
                 ClusterServiceGrpc.getStopClusterMethod(),
                 ClusterServiceGrpc.getSetMaintenanceMethod(),
+                ClusterServiceGrpc.getPauseMaintenanceMethod(),
+                ClusterServiceGrpc.getCancelMaintenanceMethod(),
                 ClusterServiceGrpc.getClearQuarantineMethod(),
                 ClusterServiceGrpc.getClearFaultsMethod(),
                 ClusterServiceGrpc.getStartVmMethod(),
@@ -78,6 +82,8 @@ public final class MethodRoles {
                 AccessServiceGrpc.getListCertificatesMethod(),
                 AccessServiceGrpc.getRevokeCertificateMethod(),
                 AccessServiceGrpc.getRenewCertificateMethod(),
+                AccessServiceGrpc.getListLoginsMethod(),
+                AccessServiceGrpc.getEndLoginsMethod(),
                 AccessServiceGrpc.getCreateJoinTokenMethod());
         declare(
                 AccessRole.AGENT,

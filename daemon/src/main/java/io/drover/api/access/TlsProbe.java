@@ -31,7 +31,7 @@ public final class TlsProbe {
                                 ? "it only renews its lease until it gets a new certificate: its own expired at "
                                 : "its certificate expires at ")
                         + expires
-                        + failure.map(why -> ", and its files are unusable: " + why)
+                        + failure.map(why -> ", and its files need attention: " + why)
                                 .orElse(""),
                 now);
     }

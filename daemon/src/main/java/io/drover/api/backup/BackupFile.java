@@ -64,13 +64,17 @@ public final class BackupFile {
                 || node.getDrainStatus() != DrainStatus.DRAIN_STATUS_NOT_INITIATED;
     }
 
+    /** Returns the text of a backup's file. */
+    public static String text(Backup backup) {
+        String body = TextFormat.printer().printToString(backup);
+        return "# Drover backup, format " + VERSION + ", checksum " + checksum(body) + "\n" + body;
+    }
+
     /** Replaces a file atomically, once the new one has been read back. */
     public static void write(Path file, Backup backup) throws IOException {
-        String body = TextFormat.printer().printToString(backup);
         Path next = file.resolveSibling(file.getFileName() + ".unchecked");
         try {
-            PrivateFiles.write(
-                    next, "# Drover backup, format " + VERSION + ", checksum " + checksum(body) + "\n" + body);
+            PrivateFiles.write(next, text(backup));
             if (!read(next).equals(backup)) {
                 throw new IOException("it does not read back as it was written");
             }

@@ -39,8 +39,12 @@ final class LiveStatus {
         long end = nanoTime.getAsLong() + PageServer.ANSWER_LIMIT.toNanos();
         while (nanoTime.getAsLong() - end < 0 && !Thread.currentThread().isInterrupted()) {
             GetStatusResponse status = status();
-            ObjectNode tree =
-                    selection.of(status).put("role", visitor.role().toString()).put("limit", visitor.limit());
+            ObjectNode tree = selection
+                    .of(status)
+                    .put("role", visitor.role().toString())
+                    .put("limit", visitor.limit())
+                    .put("name", visitor.name())
+                    .put("hasLogin", visitor.hasLogin());
             others(status, scheme).forEach(tree.putArray("others")::add);
             events.send("message", tree);
             LockSupport.parkNanos(EVERY.toNanos());

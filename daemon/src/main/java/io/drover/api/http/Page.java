@@ -2,11 +2,13 @@ package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.api.json.ProtoJson;
+import java.io.FilterOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.util.function.BooleanSupplier;
 
 /** An HTTP response: a body, or a stream of server-sent events. */
 final class Page {
@@ -64,13 +66,36 @@ final class Page {
         });
     }
 
+    /** Returns this page. If it is a stream, it breaks off before the first event for which the condition is false. */
+    Page asLongAs(BooleanSupplier isAllowed) {
+        return !isStream()
+                ? this
+                : new Page(
+                        status,
+                        type,
+                        length,
+                        stream -> body.writeTo(new FilterOutputStream(stream) {
+                            @Override
+                            public void write(byte[] bytes, int from, int count) throws IOException {
+                                if (!isAllowed.getAsBoolean()) {
+                                    throw new IOException("the reader's login or certificate has ended");
+                                }
+                                out.write(bytes, from, count);
+                            }
+                        }));
+    }
+
     /** Loads a resource packaged with this class. */
     static Page resource(String name, String type) {
+        return new Page(200, type, packed(name));
+    }
+
+    static byte[] packed(String name) {
         try (InputStream file = Page.class.getResourceAsStream(name)) {
             if (file == null) {
                 throw new IllegalStateException("the program was packed without its file " + name);
             }
-            return new Page(200, type, file.readAllBytes());
+            return file.readAllBytes();
         } catch (IOException e) {
             throw new UncheckedIOException("reading the packed file " + name, e);
         }

@@ -1,5 +1,6 @@
 package io.drover.api.http;
 
+import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -7,6 +8,7 @@ import java.util.function.Supplier;
 
 /** The files of the web page. They are read on demand, so an agent that nobody looks at keeps none in memory. */
 final class PageFiles {
+    private static final String HTML = "text/html; charset=utf-8";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
     private static final List<String> MODULES = List.of(
@@ -22,12 +24,26 @@ final class PageFiles {
             "incident",
             "settings",
             "actions",
-            "dialog");
+            "dialog",
+            "fields",
+            "choosing",
+            "failover",
+            "capacity",
+            "maintenance",
+            "placement",
+            "save",
+            "login");
 
     private PageFiles() {}
 
     static Page index() {
-        return Page.resource("page.html", "text/html; charset=utf-8");
+        return Page.resource("page.html", HTML);
+    }
+
+    /** Returns the page that says how to get in, with or without its form for a password. */
+    static Page login(int status, boolean hasForm) {
+        String page = new String(Page.packed("login.html"), StandardCharsets.UTF_8);
+        return new Page(status, HTML, Page.utf8(hasForm ? page.replace("<form hidden>", "<form>") : page));
     }
 
     /** Returns all other files, by path. */

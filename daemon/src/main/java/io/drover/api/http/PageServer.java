@@ -7,8 +7,6 @@ import com.sun.net.httpserver.HttpsServer;
 import io.drover.model.Problem;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
-import io.drover.tls.AccessRole;
-import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -18,6 +16,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
 /**
@@ -32,6 +31,7 @@ public final class PageServer implements AutoCloseable {
     private static final int THREADS = Routes.SLOW_PAGES_MAX
             + Routes.QUERIES_MAX
             + Routes.CHANGES_MAX
+            + Entrance.ATTEMPTS_MAX
             + Router.LONG_ANSWERS_MAX
             + Router.STREAMS_MAX
             + 1;
@@ -52,18 +52,19 @@ public final class PageServer implements AutoCloseable {
      * Starts the server.
      *
      * @param address where to listen; port 0 picks a free port
-     * @param keys if present, only HTTPS is served, and only to the holders of the cluster's certificates
+     * @param access if present, only HTTPS is served, and only to those who have a login or a certificate
      * @throws ProblemException if the address cannot be bound
      */
-    public static PageServer start(InetSocketAddress address, Optional<TlsKeys> keys, Pages pages) {
-        return start(address, keys, pages, System::nanoTime);
+    public static PageServer start(InetSocketAddress address, Optional<PageAccess> access, Pages pages) {
+        return start(address, access, pages, System::nanoTime);
     }
 
-    static PageServer start(InetSocketAddress address, Optional<TlsKeys> keys, Pages pages, LongSupplier nanoTime) {
+    static PageServer start(
+            InetSocketAddress address, Optional<PageAccess> access, Pages pages, LongSupplier nanoTime) {
         setLimits();
         HttpServer server;
         try {
-            server = keys.isPresent() ? secure(address, keys.get()) : HttpServer.create(address, BACKLOG);
+            server = access.isPresent() ? secure(address, access.get().tls()) : HttpServer.create(address, BACKLOG);
         } catch (IOException | IllegalArgumentException e) {
             throw new ProblemException(Problem.of(
                     ProblemKind.FAILED,
@@ -74,18 +75,18 @@ public final class PageServer implements AutoCloseable {
         }
         ThreadPoolExecutor workers = workers();
         server.setExecutor(workers);
-        server.createContext("/", new Router(pages, keys, nanoTime));
+        server.createContext("/", new Router(pages, access, nanoTime));
         server.start();
         return new PageServer(server, workers);
     }
 
-    private static HttpServer secure(InetSocketAddress address, TlsKeys keys) throws IOException {
+    private static HttpServer secure(InetSocketAddress address, SSLContext tls) throws IOException {
         HttpsServer server = HttpsServer.create(address, BACKLOG);
-        server.setHttpsConfigurator(new HttpsConfigurator(keys.context(AccessRole.VIEWER)) {
+        server.setHttpsConfigurator(new HttpsConfigurator(tls) {
             @Override
             public void configure(HttpsParameters connection) {
                 SSLParameters parameters = getSSLContext().getDefaultSSLParameters();
-                parameters.setNeedClientAuth(true);
+                parameters.setWantClientAuth(true);
                 connection.setSSLParameters(parameters);
             }
         });

@@ -6,7 +6,6 @@ import com.sun.net.httpserver.HttpHandler;
 import io.drover.api.access.CallRate;
 import io.drover.model.ProblemException;
 import io.drover.proto.v1.ProblemKind;
-import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -17,7 +16,6 @@ import java.util.Set;
 import java.util.concurrent.Semaphore;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
-import javax.net.ssl.SSLPeerUnverifiedException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -44,13 +42,15 @@ final class Router implements HttpHandler {
     private final Semaphore longAnswers = new Semaphore(LONG_ANSWERS_MAX);
     private final Semaphore streams = new Semaphore(STREAMS_MAX);
     private final Routes routes;
-    private final Optional<TlsKeys> keys;
+    private final Optional<PageAccess> access;
+    private final Optional<Entrance> entrance;
     private final CallRate rate;
 
-    Router(Pages pages, Optional<TlsKeys> keys, LongSupplier nanoTime) {
+    Router(Pages pages, Optional<PageAccess> access, LongSupplier nanoTime) {
         this.rate = new CallRate(REQUESTS_PER_SECOND, BURST, nanoTime);
-        this.keys = keys;
-        this.routes = new Routes(pages, keys.isPresent() ? "https" : "http", nanoTime);
+        this.access = access;
+        this.entrance = access.map(closed -> new Entrance(closed.logins(), nanoTime));
+        this.routes = new Routes(pages, access.isPresent() ? "https" : "http", nanoTime);
     }
 
     @Override
@@ -76,13 +76,35 @@ final class Router implements HttpHandler {
     }
 
     private Page page(HttpExchange exchange) throws IOException {
-        Visitor visitor;
+        String path = pathOf(exchange);
+        if (access.isEmpty()) {
+            return page(exchange, path, Visitor.ofOpenPort(exchange));
+        } else if (Visitor.isFromAnotherSite(exchange)) {
+            return refusal(exchange, 403, "the request comes from another site");
+        }
+        Optional<Page> forAnybody = entrance.orElseThrow().answer(exchange, path);
+        if (forAnybody.isPresent()) {
+            return forAnybody.get();
+        }
         try {
-            visitor = Visitor.of(exchange, keys);
-        } catch (CertificateException | SSLPeerUnverifiedException e) {
+            Optional<Visitor> visitor = Visitor.ofClosedPort(exchange, access.get());
+            return visitor.isPresent()
+                    ? page(exchange, path, visitor.get()).asLongAs(() -> isStillKnown(exchange, access.get()))
+                    : entrance.orElseThrow().refusal(exchange, path);
+        } catch (CertificateException e) {
             return refusal(exchange, 403, String.valueOf(e.getMessage()));
         }
-        String path = pathOf(exchange);
+    }
+
+    private static boolean isStillKnown(HttpExchange exchange, PageAccess access) {
+        try {
+            return Visitor.ofClosedPort(exchange, access).isPresent();
+        } catch (CertificateException e) {
+            return false;
+        }
+    }
+
+    private Page page(HttpExchange exchange, String path, Visitor visitor) throws IOException {
         Optional<Routes.Route> route = routes.find(path);
         if (route.isEmpty()) {
             return refusal(
@@ -125,7 +147,7 @@ final class Router implements HttpHandler {
             return Page.text(status, why);
         }
         ProblemKind kind = switch (status) {
-            case 403 -> ProblemKind.PROBLEM_KIND_REFUSED;
+            case 401, 403 -> ProblemKind.PROBLEM_KIND_REFUSED;
             case 429, 503 -> ProblemKind.PROBLEM_KIND_UNREACHABLE;
             case 500 -> ProblemKind.PROBLEM_KIND_FAILED;
             default -> ProblemKind.PROBLEM_KIND_USAGE;

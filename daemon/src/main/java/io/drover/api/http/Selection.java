@@ -30,7 +30,7 @@ import java.util.stream.Stream;
 /**
  * Cuts a status down to what one view of the page shows, so that the browser's work does not grow with the cluster. Pure.
  *
- * @param view {@code hosts} or {@code vms}; any other view gets neither
+ * @param view {@code hosts}, {@code vms}, or {@code placement} for the VMs that start after others; any other gets neither hosts nor VMs
  * @param filter words that must all occur in a name, state, node or message, in any case
  * @param sort a column of the VM table, with a leading minus for descending order
  * @param page from 0; the last page stands in for any later one
@@ -49,7 +49,9 @@ record Selection(String view, String filter, String sort, int page) {
         GetStatusResponse.Builder shown =
                 whole.toBuilder().clearNodes().clearVms().clearOperations().clearOpenNodes();
         shown.clearProblems().addAllProblems(first(PROBLEMS, whole.getProblemsList().stream()));
+        shown.clearToDo().addAllToDo(first(PROBLEMS, whole.getToDoList().stream()));
         shown.getSettingsBuilder().clearRules();
+        tree.set("failovers", Failovers.of(whole));
         tree.put("problems", whole.getProblemsCount()).put("openNodes", whole.getOpenNodesCount());
         count(whole.getNodesList(), NodeStatus::getState, tree.putObject("nodes"));
         count(whole.getVmsList(), VmStatus::getState, tree.putObject("vms"));
@@ -70,6 +72,16 @@ record Selection(String view, String filter, String sort, int page) {
                     .sorted(order())
                     .toList();
             paged(matching, ROWS, tree).forEach(vm -> shown.addVms(brief(vm)));
+            whole.getNodesList().stream()
+                    .filter(node -> node.getState() == NodeState.NODE_STATE_UP && !node.getWitness())
+                    .map(NodeStatus::getName)
+                    .forEach(tree.putArray("targets")::add);
+        } else if (view.equals("placement")) {
+            List<VmStatus> waiting = whole.getVmsList().stream()
+                    .filter(vm -> vm.getSpec().getStartAfterCount() > 0)
+                    .sorted(order())
+                    .toList();
+            shown.addAllVms(paged(waiting, ROWS, tree));
         }
         return tree.set("status", ProtoJson.tree(shown.build()));
     }

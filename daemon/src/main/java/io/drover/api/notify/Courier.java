@@ -3,6 +3,7 @@ package io.drover.api.notify;
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
+import io.drover.tls.ServerTrust;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -2,6 +2,7 @@ package io.drover.api.notify;
 
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
+import io.drover.tls.ServerTrust;
 import jakarta.mail.Message;
 import jakarta.mail.MessagingException;
 import jakarta.mail.SendFailedException;

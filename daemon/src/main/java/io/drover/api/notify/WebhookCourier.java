@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.Fault;
+import io.drover.tls.ServerTrust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;

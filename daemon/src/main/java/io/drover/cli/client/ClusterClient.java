@@ -9,6 +9,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
+import io.grpc.InsecureChannelCredentials;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -40,6 +41,7 @@ public final class ClusterClient implements AutoCloseable {
 
     private final List<AgentConnection> connections = new ArrayList<>();
     private final String origin;
+    private final boolean hasCredentials;
     private final Duration timeout;
     private final Consumer<String> notes;
     private final CountDownLatch closed = new CountDownLatch(1);
@@ -54,6 +56,7 @@ public final class ClusterClient implements AutoCloseable {
     public ClusterClient(AgentList agents, Duration timeout, Consumer<String> notes) {
         agents.agents().forEach(agent -> connections.add(new AgentConnection(agent, agents.credentials())));
         this.origin = agents.origin();
+        this.hasCredentials = !(agents.credentials() instanceof InsecureChannelCredentials);
         this.timeout = timeout;
         this.notes = notes;
     }
@@ -70,7 +73,7 @@ public final class ClusterClient implements AutoCloseable {
                         READ_TRY,
                         problems,
                         status -> status.getHealth() != ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
-                .orElseThrow(() -> failure(problems));
+                .orElseThrow(() -> failure(problems, false));
     }
 
     /**
@@ -80,7 +83,7 @@ public final class ClusterClient implements AutoCloseable {
      */
     public <T> T read(Function<ClusterServiceBlockingStub, T> call) {
         List<Problem> problems = new ArrayList<>();
-        return round(call, READ_TRY, problems, answer -> true).orElseThrow(() -> failure(problems));
+        return round(call, READ_TRY, problems, answer -> true).orElseThrow(() -> failure(problems, false));
     }
 
     /**
@@ -107,7 +110,7 @@ public final class ClusterClient implements AutoCloseable {
             if (answer.isPresent()) {
                 return answer.get();
             }
-            CommandException failure = failure(problems);
+            CommandException failure = failure(problems, true);
             if (failure.code() == ExitCode.UNREACHABLE || System.nanoTime() >= end) {
                 throw failure;
             }
@@ -139,7 +142,7 @@ public final class ClusterClient implements AutoCloseable {
             if (follower.heard || windowPassed) {
                 lastHeard = System.nanoTime();
             } else if (System.nanoTime() - lastHeard > timeout.toNanos()) {
-                throw failure(problems);
+                throw failure(problems, false);
             }
             if (windowPassed && follower.heard) {
                 continue;
@@ -150,6 +153,11 @@ public final class ClusterClient implements AutoCloseable {
                 pause();
             }
         }
+    }
+
+    /** Returns whether calls use TLS, as those to a closed cluster do. */
+    public boolean hasCredentials() {
+        return hasCredentials;
     }
 
     /** Returns the service for certificates and tokens of the same agent, with the same deadline. */
@@ -261,7 +269,7 @@ public final class ClusterClient implements AutoCloseable {
         }
     }
 
-    private CommandException failure(List<Problem> problems) {
+    private CommandException failure(List<Problem> problems, boolean isChange) {
         @Nullable Problem worst = null;
         StringBuilder contacts = new StringBuilder();
         for (Problem problem : problems) {
@@ -283,7 +291,13 @@ public final class ClusterClient implements AutoCloseable {
                     "a closed cluster answers only to valid credentials: name their file in "
                             + AgentList.CREDENTIALS_VARIABLE);
         }
-        if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED) {
+        if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED && !isChange) {
+            return CommandException.of(
+                    ExitCode.FAILED,
+                    worst.getWhat(),
+                    "it or its host is overloaded, or hangs",
+                    "try again, or ask another agent with --agents HOST:PORT");
+        } else if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED) {
             return CommandException.of(
                     ExitCode.FAILED,
                     worst.getWhat(),

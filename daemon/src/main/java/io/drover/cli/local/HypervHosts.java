@@ -42,7 +42,7 @@ final class HypervHosts {
                 Integer.toString(guests),
                 "--http",
                 "--basic",
-                // A joining agent has no lease yet, so guests running before Drover starts them would be paused.
+                // The cluster starts them, as it does the guests of other hypervisors.
                 "--off",
                 "--storage",
                 directory.resolve(NAME).toString(),

@@ -87,7 +87,7 @@ public final class OperationView {
             table.row(
                     step.getVm(),
                     StateLabels.state(step.getState()),
-                    StateLabels.of(step.getKind()),
+                    kind(operation, step),
                     step.getSource(),
                     step.getTarget(),
                     step.hasBlackout() ? Quantities.duration(step.getBlackout()) : "",
@@ -97,6 +97,14 @@ public final class OperationView {
                     withRemedy(step.getMessage(), step.getRemedy()));
         }
         return table.lines(colours);
+    }
+
+    /** The step of a start or a stop is stored as a restart. */
+    private static String kind(OperationRecord operation, OperationStep step) {
+        return switch (operation.getKind()) {
+            case OPERATION_KIND_START, OPERATION_KIND_STOP -> StateLabels.of(operation.getKind());
+            default -> StateLabels.of(step.getKind());
+        };
     }
 
     /** Summarizes a running operation's progress and what it is waiting for. */

@@ -159,8 +159,11 @@ public final class StatusView {
             lines.add(line("last", ended(last)));
         }
         label = status.getProblemsCount() == 1 ? "problem" : "problems";
-        for (String problem : status.getProblemsList()) {
-            lines.add(line(label, Colour.RED.paint(problem, colours)));
+        for (int i = 0; i < status.getProblemsCount(); i++) {
+            lines.add(line(label, Colour.RED.paint(status.getProblems(i), colours)));
+            if (i < status.getToDoCount() && !status.getToDo(i).isEmpty()) {
+                lines.add(line("", "  to do: " + status.getToDo(i)));
+            }
             label = "";
         }
         label = "lately";
@@ -203,9 +206,9 @@ public final class StatusView {
             return Colour.RED.paint("none", colours) + " (answered by " + status.getAnsweredBy() + ")";
         }
         String since = status.hasCoordinatorSince()
-                ? ", since " + Quantities.duration(Quantities.between(status.getCoordinatorSince(), at))
+                ? ", for " + Quantities.duration(Quantities.between(status.getCoordinatorSince(), at))
                 : "";
-        return status.getCoordinator() + "   epoch " + Long.toUnsignedString(status.getEpoch()) + since;
+        return status.getCoordinator() + since;
     }
 
     private String ended(OperationRecord operation) {

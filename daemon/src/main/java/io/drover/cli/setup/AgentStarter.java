@@ -1,8 +1,11 @@
 package io.drover.cli.setup;
 
+import io.drover.cli.client.AgentAddress;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -10,7 +13,20 @@ import java.util.Optional;
 
 /** Starts a node's agent through the script beside the launcher, which knows the system's service manager. */
 public final class AgentStarter {
+    private static final int CONNECT_MILLIS = 2000;
+
     private AgentStarter() {}
+
+    /** Returns whether something listens at an agent's {@code host:port}. */
+    public static boolean isRunning(String address) {
+        AgentAddress agent = AgentAddress.parse(address, "the configuration");
+        try (Socket socket = new Socket()) {
+            socket.connect(new InetSocketAddress(agent.host(), agent.port()), CONNECT_MILLIS);
+            return true;
+        } catch (IOException e) {
+            return false;
+        }
+    }
 
     /**
      * Returns what the script started, or empty if this installation has no such script.
@@ -34,7 +50,7 @@ public final class AgentStarter {
                     ExitCode.FAILED,
                     "the node is set up, but its agent did not start",
                     output,
-                    "remove the cause, then run: " + script.get() + " " + config);
+                    "remove the cause, then repeat the command");
         }
         return Optional.of(output);
     }

@@ -3,11 +3,13 @@ package io.drover.cli.setup;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.model.text.Summaries;
 import java.io.File;
 import java.io.IOException;
 import java.net.Inet4Address;
 import java.net.InetAddress;
 import java.net.NetworkInterface;
+import java.net.SocketException;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -48,9 +50,32 @@ public final class HostDiscovery {
                         .toList());
         if (candidates.size() != 1) {
             throw unclear(
-                    "it is unclear where other hosts reach it; its addresses are " + candidates, "--address HOST");
+                    "it is unclear where other hosts reach it; its addresses are " + Summaries.all(candidates),
+                    "--address HOST");
         }
         return candidates.get(0);
+    }
+
+    /** Returns where further hosts are likely to be: the domains of this host and of the given ones, and this host's subnets. */
+    public static List<String> neighbourhood(List<String> hosts) {
+        Stream<String> own =
+                self().stream().flatMap(address -> Stream.of(address.getHostName(), address.getCanonicalHostName()));
+        // What is left of a name with two parts would be a whole top-level domain.
+        Stream<String> domains = Stream.concat(own, hosts.stream())
+                .filter(name -> name.matches("(?i)[\\w-]+(\\.[\\w-]+)+\\.[a-z][\\w-]*"))
+                .map(name -> name.substring(name.indexOf('.') + 1));
+        try {
+            Stream<String> subnets = NetworkInterface.networkInterfaces()
+                    .flatMap(adapter -> adapter.getInterfaceAddresses().stream())
+                    .filter(each -> !each.getAddress().isLoopbackAddress()
+                            && !each.getAddress().isLinkLocalAddress()
+                            && each.getNetworkPrefixLength() > 0)
+                    .map(each -> each.getAddress().getHostAddress().replaceFirst("%.*", "") + "/"
+                            + each.getNetworkPrefixLength());
+            return Stream.concat(domains, subnets).distinct().toList();
+        } catch (SocketException noAdapter) {
+            return domains.distinct().toList();
+        }
     }
 
     private static Optional<InetAddress> self() {

@@ -3,6 +3,7 @@ package io.drover.cli.setup;
 import io.drover.cli.client.AgentAddress;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.Summaries;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
 import io.drover.proto.v1.JoinResponse;
@@ -41,7 +42,9 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
                                 .count()
                         != PORTS) {
             throw refused(
-                    ExitCode.USAGE, "the ports are " + ports, "give --ports five different numbers from 1 to 65535");
+                    ExitCode.USAGE,
+                    "the ports are " + Summaries.all(ports),
+                    "give --ports five different numbers from 1 to 65535");
         }
     }
 

@@ -72,7 +72,7 @@ public final class Duties {
             // claim.
             return guest.state().equals(Optional.of(GuestState.SAVED))
                     ? Optional.of(new Duty.Forget())
-                    : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "claims it"));
+                    : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "is taken on by " + self));
         } else if (record.phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)) {
             return placedHere(record, placed, guest, settings, now);
@@ -108,7 +108,8 @@ public final class Duties {
     private Optional<Duty> placedHere(
             VmRecord record, Phase.Placed placed, LocalGuest guest, ClusterSettings settings, Instant now) {
         if (placed.incarnation() < incarnation) {
-            return Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "adopts it"));
+            return Optional.of(new Duty.Store(
+                    record.claimedBy(self, incarnation), "stays on " + self + ", whose agent has joined again"));
         }
         if (!isToRun(record)) {
             return stopping(record, guest, settings);

@@ -293,9 +293,7 @@ public final class NodeCore {
         if (isRevoked || (isFenced && core.lease.isHeld())) {
             core.lease.leave();
             core.decide(new NodeDecision.Rejoin(
-                    isRevoked
-                            ? "the voters have revoked incarnation " + core.incarnation
-                            : "the record says " + fencing + " of incarnation " + core.incarnation));
+                    isRevoked ? "the voters have ended its lease" : "the cluster has taken it for dead"));
         }
     }
 

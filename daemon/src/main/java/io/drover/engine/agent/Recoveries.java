@@ -88,7 +88,7 @@ final class Recoveries {
         tell(
                 vm,
                 Severity.WARNING,
-                "recovered after a restart of the agent: " + write.next().phase());
+                "its interrupted move is settled: " + write.next().phase().text());
         // Otherwise, including when the lease was lost meanwhile, the next poll and the record decide what follows.
         if (write.isResuming()
                 && core.lease.mayBegin()

@@ -133,7 +133,8 @@ final class SelfFencing {
         boolean isElsewhere = !phase.nodes().contains(core.self) || phase instanceof Phase.Assigned;
         if (isElsewhere) {
             return Optional.of(new Duty.TurnOffCopy(
-                    "it was paused by the lease or by a migration, and the VM has changed hands since: " + phase));
+                    "it was paused by the lease or by a migration, and the VM has changed hands since: "
+                            + phase.text()));
         }
         boolean isTurnedOff =
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();

@@ -104,12 +104,11 @@ public final class AdmissionControl {
                 || !phase.target().equals(self)
                 || !phase.operation().equals(offer.operation())
                 || phase.attempt() != offer.attempt()) {
-            return staleBecause("the record says " + seen.phase() + ", the offer is from " + offer.source() + " to "
-                    + self + " in operation " + offer.operation() + ", attempt " + offer.attempt());
+            return staleBecause("the record says that " + seen.phase().text() + ", the offer is from " + offer.source()
+                    + " to " + self + " in operation " + offer.operation() + ", attempt " + offer.attempt());
         }
         if (seen.generation() != offer.generation() || seen.revision() != offer.revision()) {
-            return staleBecause("the record is at generation " + seen.generation() + ", revision " + seen.revision()
-                    + "; the offer goes by generation " + offer.generation() + ", revision " + offer.revision());
+            return staleBecause("the two hosts have read different versions of the VM's record");
         }
         if (seen.lastMigration().filter(result -> isNoteOf(phase, result)).isPresent()) {
             return staleBecause("this attempt has been given up already");
@@ -218,7 +217,7 @@ public final class AdmissionControl {
                 RefusalCause.NOT_ENOUGH_MEMORY,
                 "VM '" + vm.id() + "' needs " + mebibytes(vm.memory()) + ", node " + target.node() + " has "
                         + mebibytes(target.memoryAvailable()) + " free, " + mebibytes(target.memoryPromised())
-                        + " of that promised to others",
+                        + " of that reserved for others",
                 "choose another target, or free memory there",
                 true);
     }

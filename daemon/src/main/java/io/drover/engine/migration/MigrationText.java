@@ -32,7 +32,11 @@ final class MigrationText {
 
     /** Describes how an attempt ended. */
     static Reason ended(Attempt attempt, MigrationResult result) {
-        if (result.outcome() == MigrationResult.Outcome.SUCCEEDED) {
+        if (result.outcome() == MigrationResult.Outcome.SUCCEEDED
+                && attempt.self().equals(result.target())) {
+            // Only the source has seen the whole blackout, so only it gives figures.
+            return attempt.reason(Severity.INFO, "has arrived on " + result.target() + " from " + result.source());
+        } else if (result.outcome() == MigrationResult.Outcome.SUCCEEDED) {
             String text = String.format(
                     Locale.ROOT,
                     "moved from %s to %s in %d ms, blackout at most %d ms, %.1f MB sent",

@@ -165,7 +165,7 @@ public final class Recovery {
             // one the source may run the guest. The note lets the source take it back either way.
             return isWaitingForAtomic
                     ? new Wait("the guest is still being received, or is about to run")
-                    : new Destroy("received without a session that knows of a hand-over");
+                    : new Destroy("it is left of a move that was not completed");
         }
         if (attempt.hasNote(record)) {
             return new Wait(attempt.migrating().source() + " takes the guest back");
@@ -190,7 +190,8 @@ public final class Recovery {
             return new Nothing();
         }
         if (!(record.phase() instanceof Phase.Placed placed) || !placed.owner().equals(self)) {
-            return new Destroy("a copy left by a migration; the record says " + record.phase());
+            return new Destroy("a copy left by a migration; the record says that "
+                    + record.phase().text());
         }
         // A received copy in this state never ran, so it has no owner. A departed copy is current only if the record's
         // last change of ownership was about it. An older one would resume with old memory on newer disks.

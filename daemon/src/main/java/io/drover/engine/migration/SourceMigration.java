@@ -513,8 +513,8 @@ public final class SourceMigration extends MigrationSide {
         act(GuestAct.TURN_OFF);
         tell(
                 Severity.ERROR,
-                "the guest executes on " + attempt.self() + " but the record says " + record.phase()
-                        + ": turning it off here");
+                "the guest executes on " + attempt.self() + " but the record says that "
+                        + record.phase().text() + ": turning it off here");
     }
 
     private void decideHandedOver() {
@@ -651,7 +651,11 @@ public final class SourceMigration extends MigrationSide {
 
     private void finishLeaving() {
         if (isForgotten && isRecorded) {
-            finish(isMoved() ? moved() : attempt.notMoved(endingOr("the record says " + record.phase())));
+            finish(
+                    isMoved()
+                            ? moved()
+                            : attempt.notMoved(endingOr(
+                                    "the record says that " + record.phase().text())));
         }
     }
 

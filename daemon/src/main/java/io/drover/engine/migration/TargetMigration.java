@@ -239,7 +239,7 @@ public final class TargetMigration extends MigrationSide {
             String text = "nothing heard from node " + attempt.migrating().source() + " for "
                     + terms.promiseExpiry().toSeconds() + " s";
             ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "check its migration network")));
-            tell(Severity.WARNING, text + ": the promise ends");
+            tell(Severity.WARNING, text + ": its memory is no longer reserved");
             endWaiting();
         }
         if (isRetryDue()) {
@@ -411,7 +411,8 @@ public final class TargetMigration extends MigrationSide {
     }
 
     private void giveUp() {
-        String text = "this attempt has been given up: the record says " + record.phase();
+        String text = "this attempt has been given up: the record says that "
+                + record.phase().text();
         ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
         discard();
     }
@@ -436,14 +437,15 @@ public final class TargetMigration extends MigrationSide {
      * copy. The agent treats it like a guest that somebody has moved here.
      */
     private void leave() {
-        String text = "the guest has come to " + attempt.self() + " although the record says " + record.phase();
+        String text = "the guest has come to " + attempt.self() + " although the record says that "
+                + record.phase().text();
         tell(Severity.WARNING, text);
         finish(attempt.notMoved(AttemptFailure.failed(text, "")));
     }
 
     private void turnOff() {
-        String text = "the guest executes on " + attempt.self() + " but the record says " + record.phase()
-                + ": turning it off here";
+        String text = "the guest executes on " + attempt.self() + " but the record says that "
+                + record.phase().text() + ": turning it off here";
         ending = Optional.of(AttemptFailure.failed(text, ""));
         state = State.TURNING_OFF;
         retryAt = Optional.empty();

@@ -108,7 +108,7 @@ final class Fit {
         if (guests == 0) {
             return refused(
                     host,
-                    "has promised " + ByteCount.text(-host.memoryFree()) + " of memory more than it has",
+                    "has given out " + ByteCount.text(-host.memoryFree()) + " of memory more than it has",
                     Refusal.MAKE_ROOM);
         }
         if (host.guests() + guests > host.guestsMax()) {
@@ -145,7 +145,10 @@ final class Fit {
         }
         for (String network : vm.networks()) {
             if (!host.networks().contains(network)) {
-                return refused(host, "has no virtual switch '" + network + "'", "create that switch on " + host.id());
+                return refused(
+                        host,
+                        "has no virtual switch '" + network + "'",
+                        "create it on " + host.id() + ": in Hyper-V a virtual switch, for QEMU a Linux bridge");
             }
         }
         return host.abilities().lack(vm).flatMap(lack -> refused(host, lack.why(), lack.remedy()));

@@ -7,6 +7,7 @@ import io.drover.model.Racks;
 import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.model.text.Summaries;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -158,7 +159,7 @@ public final class PlanChecker {
         Set<String> missing = new HashSet<>(move.vm().networks());
         missing.removeAll(target.networks());
         if (!missing.isEmpty()) {
-            return Optional.of(target.id() + " lacks virtual switches: " + missing);
+            return Optional.of(target.id() + " lacks virtual switches: " + Summaries.all(missing));
         }
         return tooNear(move).or(() -> tooFar(move)).or(() -> excess(move, target));
     }

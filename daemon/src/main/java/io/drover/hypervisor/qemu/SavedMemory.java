@@ -5,6 +5,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.GuestState;
 import io.drover.model.VmSpec;
+import io.drover.model.text.DurationText;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -160,7 +161,7 @@ final class SavedMemory {
                 throw failure(act, guest, "the copy has " + status);
             }
         } catch (TimeoutException | ExecutionException e) {
-            throw failure(act, guest, "no end of the copy after " + COPY_DEADLINE);
+            throw failure(act, guest, "no end of the copy after " + DurationText.format(COPY_DEADLINE));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw failure(act, guest, "interrupted");
@@ -174,7 +175,7 @@ final class SavedMemory {
         long end = System.nanoTime() + FLUSH_DEADLINE.toNanos();
         while (!Files.exists(memory)) {
             if (System.nanoTime() - end > 0) {
-                throw failure("save", guest, "its memory is not on disk after " + FLUSH_DEADLINE);
+                throw failure("save", guest, "its memory is not on disk after " + DurationText.format(FLUSH_DEADLINE));
             }
             LockSupport.parkNanos(LOOK_AGAIN_NANOS);
         }

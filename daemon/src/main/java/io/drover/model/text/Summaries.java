@@ -16,6 +16,11 @@ public final class Summaries {
         return names.size() <= NAMES_LISTED ? first : first + " and " + (names.size() - NAMES_LISTED) + " more";
     }
 
+    /** Lists all names: {@code a, b, c}. For lists that are short by nature. */
+    public static String all(Collection<?> names) {
+        return names.isEmpty() ? "none" : names.stream().map(Object::toString).collect(Collectors.joining(", "));
+    }
+
     /** Cuts a text that has more characters than the limit, and marks the cut. */
     public static String cut(String text, int limit) {
         return text.length() <= limit ? text : text.substring(0, limit) + " ...";

@@ -163,8 +163,7 @@ public final class CoordinatorSeat implements Election.Listener {
             fencing.begin(this::instant);
             storing = 0;
             observer.elected(won.number());
-            log.tell(Reason.of(
-                    Severity.INFO, Topic.LEADERSHIP, won.coordinator(), "coordinates, epoch " + won.number()));
+            log.tell(Reason.of(Severity.INFO, Topic.LEADERSHIP, won.coordinator(), "is the coordinator now"));
             ticking.add(loop.every(TICK, this::takeUpAgain));
             ticking.add(loop.every(TICK, this::checkClock));
             ticking.add(loop.every(WATCHFUL_TICK, () -> {
@@ -191,11 +190,7 @@ public final class CoordinatorSeat implements Election.Listener {
         ticking.clear();
         mirror.stop();
         observer.resigned();
-        log.tell(Reason.of(
-                Severity.INFO,
-                Topic.LEADERSHIP,
-                lost.coordinator(),
-                "no longer coordinates, epoch " + lost.number() + ": " + why));
+        log.tell(Reason.of(Severity.INFO, Topic.LEADERSHIP, lost.coordinator(), "no longer coordinates: " + why));
         requests.refuseAll(WaitingRequests.noCoordinator(why));
         tellListeners();
     }
@@ -411,8 +406,8 @@ public final class CoordinatorSeat implements Election.Listener {
         if (outcome instanceof CommitOutcome.Committed committed) {
             mirror.records().committed(transaction, committed);
             proposal.reasons().forEach(log::tell);
-        } else if (outcome instanceof CommitOutcome.StaleEpoch stale) {
-            stepDown("epoch " + stale.seen() + " has begun");
+        } else if (outcome instanceof CommitOutcome.StaleEpoch) {
+            stepDown("another node was elected");
         } else {
             transaction.changes().forEach(change -> mirror.reread((RecordKey<?>) change.key()));
         }

@@ -57,12 +57,7 @@ public final class YamlText {
      * @throws EncodingException if a character outside the comments cannot be decoded
      */
     public static String read(Path file) throws IOException {
-        byte[] bytes = Files.readAllBytes(file);
-        // Files that were joined have a mark at each seam, and "copy" ends them with Ctrl-Z.
-        String[] lines = new String(bytes, encoding(bytes))
-                .replace("\ufeff", "")
-                .replaceFirst("\u001a\\z", "")
-                .split("\r\n?|\n", -1);
+        String[] lines = decode(Files.readAllBytes(file)).split("\r\n?|\n", -1);
 
         for (int i = 0; i < lines.length; i++) {
             String line = withPlainBlanks(lines[i]);
@@ -73,6 +68,12 @@ public final class YamlText {
             lines[i] = line;
         }
         return String.join("\n", lines);
+    }
+
+    /** Returns the text of any file that an editor or a shell has saved, without marks. */
+    public static String decode(byte[] bytes) {
+        // Files that were joined have a mark at each seam, and "copy" ends them with Ctrl-Z.
+        return new String(bytes, encoding(bytes)).replace("\ufeff", "").replaceFirst("\u001a\\z", "");
     }
 
     private static String withPlainBlanks(String line) {

@@ -1,18 +1,36 @@
 // One button for each thing that the page can do. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
+import { counted } from "./format.js";
+import { namesIn, ofSetting } from "./fields.js";
 import { live } from "./live.js";
 import { ask } from "./dialog.js";
 
 const ROLES = ["viewer", "operator", "administrator", "agent"];
 
 /** Only hides what would be refused: the agent checks the role itself. */
-const button = (role, verb, object, method, request, fields = []) =>
-  ROLES.indexOf(live.snapshot.role) < ROLES.indexOf(role)
-    ? nothing
-    : html`<button aria-label="${verb} ${object}" @click=${() => ask({ verb, object, method, request, fields })}>${verb}</button>`;
+export const may = (role) => ROLES.indexOf(live.snapshot.role) >= ROLES.indexOf(role);
 
-const operate = button.bind(null, "operator");
-const administer = button.bind(null, "administrator");
+const button = (role, action) =>
+  may(role) ? html`<button aria-label="${action.verb} ${action.object}" @click=${() => ask(action)}>${action.verb}</button>` : nothing;
+
+/** `request` turns the form's values into the request, or into nothing while they are not complete. */
+const one = (role, verb, object, method, request, fields = [], hint = undefined) =>
+  button(role, { verb, object, method, fields, hint, requests: (form) => [{ request: request(form) }].filter((each) => each.request) });
+
+/** The same request for each of several VMs, which `request` gets after the form's values. */
+const forEach = (role, verb, vms, method, request, fields = [], hint = undefined) =>
+  button(role, {
+    verb,
+    object: vms.length === 1 ? vms[0].name : counted(vms.length, "VM"),
+    method,
+    fields,
+    hint,
+    requests: (form) => vms.map((vm) => ({ subject: vm.name, request: request(form, vm) })).filter((each) => each.request),
+  });
+
+const operate = one.bind(null, "operator");
+const administer = one.bind(null, "administrator");
+const choices = Object.entries;
 
 export const drain = (node) =>
   operate("Drain", node, "DrainNode", ({ force, leaveOthers }) => ({ node, force, leaveOthers }), [
@@ -22,7 +40,11 @@ export const drain = (node) =>
 
 export const resume = (node) =>
   operate("Resume", node, "ResumeNode", ({ failback }) => ({ node, failback }), [
-    { name: "failback", label: "Bring its VMs back", choices: { Immediate: "Now", Policy: "As each VM's settings say", None: "No" } },
+    {
+      name: "failback",
+      label: "Bring its VMs back",
+      choices: choices({ Policy: "As each VM's settings say", Immediate: "Now", None: "No" }),
+    },
   ]);
 
 export const evacuate = (node) => operate("Evacuate", node, "EvacuateNode", () => ({ node }));
@@ -35,35 +57,74 @@ export const clearFaults = (node) => operate("Clear", "the faults of " + node, "
 
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
 
-export const migrate = (vm, targets) =>
-  operate("Migrate", vm, "MigrateVm", ({ target, kind }) => ({ vm, target, kind }), [
-    { name: "target", label: "To", choices: { "": "The best host", ...Object.fromEntries(targets.map((node) => [node, node])) } },
-    { name: "kind", label: "How", choices: { Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" } },
+export const pauseMaintenance = () => operate("Pause", "the maintenance run", "PauseMaintenance", () => ({}));
+
+export const cancelMaintenance = () => operate("Cancel", "the maintenance run", "CancelMaintenance", () => ({}));
+
+export const migrate = (vms, targets) =>
+  forEach("operator", "Migrate", vms, "MigrateVm", ({ target, kind }, vm) => ({ vm: vm.name, target, kind }), [
+    { name: "target", label: "To", choices: [["", "The best host"], ...targets.map((node) => [node, node])] },
+    { name: "kind", label: "How", choices: choices({ Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" }) },
   ]);
 
-export const start = (vm) => operate("Start", vm, "StartVm", () => ({ vm }));
+export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form, vm) => ({ vm: vm.name }));
 
-export const stop = (vm) =>
-  operate("Stop", vm, "StopVm", ({ turnOff }) => ({ vm, turnOff }), [
+export const stop = (vms) =>
+  forEach("operator", "Stop", vms, "StopVm", ({ turnOff }, vm) => ({ vm: vm.name, turnOff }), [
     { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
   ]);
 
-export const addVm = ({ name, node, hypervisorId }) =>
-  administer("Add", `${name} on ${node}`, "AddVm", ({ care }) => ({ node, spec: { name, hypervisorId, ...(care && { care }) } }), [
-    { name: "care", label: "Care", choices: { "": "As much as it can have", Moved: "Moved, but not restarted", Watched: "Only watched" } },
-  ]);
+export const addVms = (found) =>
+  forEach(
+    "administrator",
+    "Add",
+    found,
+    "AddVm",
+    ({ care }, { name, node, hypervisorId }) => ({ node, spec: { name, hypervisorId, ...(care && { care }) } }),
+    [
+      {
+        name: "care",
+        label: "Care",
+        choices: choices({ "": "As much as it can have", Moved: "Moved, but not restarted", Watched: "Only watched" }),
+      },
+    ],
+  );
 
-export const setVm = (vm, settings) =>
-  administer("Change", vm, "SetVm", ({ setting, value }) => ({ vm, values: { [setting]: value } }), [
-    { name: "setting", label: "Setting", choices: Object.fromEntries(settings.map(({ name, meaning }) => [name, `${name}: ${meaning}`])) },
-    { name: "value", label: "New value" },
-  ]);
+export const removeVms = (vms) => forEach("administrator", "Remove", vms, "RemoveVm", (form, vm) => ({ vm: vm.name }));
+
+/** Sends only the settings that differ from the present ones, which are not known for several VMs. */
+export function setVms(vms, settings, present = {}) {
+  const request = (form, vm) => {
+    const changed = settings.filter(({ name }) => form[name] !== (present[name] ?? ""));
+    return changed.length && { vm: vm.name, values: Object.fromEntries(changed.map(({ name }) => [name, form[name]])) };
+  };
+  const fields = settings.map((setting) => ofSetting(setting, present[setting.name]));
+  return settings.length ? forEach("administrator", "Change", vms, "SetVm", request, fields, "Change a setting.") : nothing;
+}
+
+const EARLIER = { name: "startAfter", label: "Starts after", listOf: "VMs" };
+
+export const addStartOrder = () =>
+  button("administrator", {
+    verb: "Add",
+    object: "a start order",
+    method: "SetVm",
+    fields: [{ name: "vms", label: "VMs", listOf: "VMs" }, EARLIER],
+    requests: ({ vms, startAfter }) =>
+      (startAfter ? namesIn(vms) : []).map((vm) => ({ subject: vm, request: { vm, values: { startAfter } } })),
+  });
+
+export function setStartOrder({ name, spec }) {
+  const value = spec.startAfter.join(", ");
+  const request = ({ startAfter }) => startAfter !== value && { vm: name, values: { startAfter } };
+  return administer("Change", "the start order of " + name, "SetVm", request, [{ ...EARLIER, value }], "Change the list, or empty it.");
+}
 
 export const arm = () => administer("Arm", "the cluster", "Arm", () => ({}));
 
 export const disarm = () =>
   administer("Disarm", "the cluster", "Disarm", ({ seconds }) => (seconds ? { length: Number(seconds) } : {}), [
-    { name: "seconds", label: "For", choices: { 1800: "30 minutes", 7200: "2 hours", 28800: "8 hours", "": "Until it is armed" } },
+    { name: "seconds", label: "For", choices: choices({ 1800: "30 minutes", 7200: "2 hours", 28800: "8 hours", "": "Until it is armed" }) },
   ]);
 
 export const addRule = () =>
@@ -71,28 +132,40 @@ export const addRule = () =>
     "Add",
     "a rule",
     "AddRule",
-    ({ name, kind, vms, enforced }) => ({
-      rule: {
-        name,
-        kind,
-        enforced,
-        vms: vms
-          .split(",")
-          .map((vm) => vm.trim())
-          .filter(Boolean),
-      },
-    }),
+    ({ name, kind, scope, vms, enforced }) =>
+      name && namesIn(vms).length > 1 && { rule: { name, kind, enforced, vms: namesIn(vms), ...(scope && { scope }) } },
     [
       { name: "name", label: "Name" },
-      { name: "kind", label: "Keep the VMs", choices: { Separate: "On separate hosts", Together: "Together" } },
-      { name: "vms", label: "VMs, separated by commas" },
+      { name: "vms", label: "VMs", listOf: "VMs" },
+      { name: "kind", label: "Keep them", choices: choices({ Separate: "Apart", Together: "Together" }) },
+      { name: "scope", label: "By", choices: choices({ "": "Host", Rack: "Rack", Site: "Site" }) },
       { name: "enforced", label: "Enforce it: move VMs, and keep them waiting", type: "checkbox" },
     ],
+    "Give it a name and at least two VMs.",
   );
 
 export const removeRule = (name) => administer("Remove", "rule " + name, "RemoveRule", () => ({ name }));
 
-export const setConfig = ({ name, value }) =>
-  administer("Change", name, "SetConfig", (form) => ({ values: { [name]: form.value } }), [
-    { name: "value", label: "New value; empty for the default", value },
-  ]);
+/** Adds a rack, or changes the one that is given. */
+export const setRack = (rack) =>
+  administer(
+    rack ? "Change" : "Add",
+    rack ? "rack " + rack.name : "a rack",
+    "SetRack",
+    ({ name = rack.name, site, nodes }) => name && nodes && { rack: { ...rack, name, site, nodes: namesIn(nodes) } },
+    [
+      ...(rack ? [] : [{ name: "name", label: "Name" }]),
+      { name: "nodes", label: "Hosts", listOf: "nodes", value: rack?.nodes.join(", ") },
+      { name: "site", label: "Site", value: rack?.site, hint: "without one, the rack is a site of its own" },
+    ],
+    "Give it a name and at least one host.",
+  );
+
+export const removeRack = (name) => administer("Remove", "rack " + name, "RemoveRack", () => ({ name }));
+
+export function setConfig(setting) {
+  const { name, value, defaultValue } = setting;
+  const field = { ...ofSetting(setting, value), name: "value", label: "New value", placeholder: defaultValue };
+  const request = (form) => form.value !== value && { values: { [name]: form.value } };
+  return administer("Change", name, "SetConfig", request, [field], `Change the value. The default is ${defaultValue}.`);
+}

@@ -1,18 +1,13 @@
 // Asks before a change. The button works only once a dry run of exactly this request has been shown.
 import { html, nothing, render } from "./lit-html.js";
 import { refusal, sentence, size, table, words } from "./format.js";
+import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
 const TYPING_MILLIS = 250;
+const REASON = { name: "reason", label: "Reason, kept in the events" };
 
 const dialog = document.querySelector("dialog");
-
-function field({ name, label, type = "text", choices, value = "" }) {
-  const input = choices
-    ? html`<select name=${name}>${Object.entries(choices).map(([key, text]) => html`<option value=${key}>${text}</option>`)}</select>`
-    : html`<input name=${name} type=${type} value=${value} autocomplete="off">`;
-  return html`<label class=${type}><span>${label}</span>${input}</label>`;
-}
 
 function foreseen({ plan, report, notes = [], effects = [] }) {
   const obstacles = [
@@ -34,16 +29,47 @@ function foreseen({ plan, report, notes = [], effects = [] }) {
         )
       : nothing,
     [...effects, ...notes].map((note) => html`<p>${note}</p>`),
-    moves.length + obstacles.length ? nothing : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
+    moves.length + obstacles.length + (plan ? 0 : effects.length)
+      ? nothing
+      : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
   ];
 }
 
-/** Opens the dialog for an action. `request` turns the form's values into the request of `method`. */
-export function ask({ verb, object, method, request, fields }) {
+/** One VM's line of a dialog for several. */
+function inShort({ answer, problem, isDone }) {
+  if (problem) return refusal(problem);
+  if (isDone) return "Done.";
+  const moves = (answer.plan?.moves ?? []).map((move) => `moves to ${move.target}`);
+  const doubts = [
+    ...(answer.plan?.blocked ?? []).map((each) => each.reason),
+    ...(answer.report?.objections ?? []).map((each) => each.text),
+  ];
+  return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "Nothing stands in the way.";
+}
+
+function preview(changes) {
+  const known = changes.filter((change) => change.answer || change.problem);
+  const waiting = known.length < changes.length ? html`<p class="muted">Asking the cluster</p>` : nothing;
+  if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem) : foreseen(known[0].answer)) : waiting;
+  return [
+    table(
+      "Each VM",
+      ["VM", "Outcome"],
+      known.map((change) => [change.subject, inShort(change)]),
+    ),
+    waiting,
+  ];
+}
+
+/**
+ * Opens the dialog for an action. `requests` turns the form's values into a list of {subject, request} for `method`.
+ * It returns an empty one while the form is not complete, and `hint` then says what is missing.
+ */
+export function ask({ verb, object, method, requests, fields, hint = "Fill in the form." }) {
   const holder = document.createElement("div");
-  let shown = {};
-  let checked;
-  let edits = 0;
+  let changes = [];
+  let offered = {};
+  let isBusy = false;
   let typing;
 
   const values = () =>
@@ -51,59 +77,68 @@ export function ask({ verb, object, method, request, fields }) {
       [...holder.querySelectorAll("[name]")].map((input) => [input.name, input.type === "checkbox" ? input.checked : input.value]),
     );
 
-  async function dryRun() {
-    const edit = edits;
-    const planned = request(values());
-    const result = await call(method, { ...planned, context: { dryRun: true } });
-    if (edit !== edits) return;
-    // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
-    checked = result.answer && { request: planned, key: crypto.getRandomValues(new Uint32Array(4)).join("-") };
-    draw(result);
+  /** Calls for one change after the other. An edit or closing the dialog leaves the rest undone. */
+  async function inTurn(some, act) {
+    const shown = changes;
+    isBusy = true;
+    draw();
+    for (const change of some) {
+      await act(change);
+      if (changes !== shown || !dialog.open || !holder.isConnected) return;
+      draw();
+    }
+    isBusy = false;
+    draw();
   }
 
   function edited(event) {
-    if (event.target.name === "reason") return;
-    edits++;
-    checked = undefined;
-    draw({});
+    if (event?.target.name === "reason") return;
+    // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
+    changes = requests(values()).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
+    draw();
     clearTimeout(typing);
-    typing = setTimeout(dryRun, TYPING_MILLIS);
+    const dryRun = async (change) => Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
+    typing = setTimeout(() => inTurn(changes, dryRun), event ? TYPING_MILLIS : 0);
   }
+
+  const ready = () => changes.filter((change) => change.answer && !change.isDone);
 
   async function submit(event) {
     event.preventDefault();
-    const submitted = checked;
-    const edit = edits;
-    checked = undefined;
-    draw(shown);
-    const result = await call(method, { ...submitted.request, context: { reason: values().reason } }, submitted.key);
-    if (edit === edits) checked = submitted;
-    if (result.problem) draw(result);
-    else if (holder.isConnected) dialog.close();
+    const submitted = ready();
+    await inTurn(submitted, async (change) => {
+      const { problem } = await call(method, { ...change.request, context: { reason: values().reason } }, change.key);
+      Object.assign(change, { problem, isDone: !problem });
+    });
+    if (holder.isConnected && submitted.every((change) => change.isDone)) dialog.close();
   }
 
-  function draw(result) {
-    shown = result;
+  function draw() {
+    const count = ready().length;
     render(
       html`
       <form @input=${edited} @submit=${submit}>
         <h2 id="dialog-title">${sentence(verb)} ${object}</h2>
-        ${[...fields, { name: "reason", label: "Reason, kept in the events" }].map(field)}
-        <section class="preview" aria-live="polite" aria-labelledby="preview">
+        <div class="fields ${fields.length > 6 ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>
+        <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">What would happen</h3>
-          ${shown.answer ? foreseen(shown.answer) : shown.problem ? refusal(shown.problem) : html`<p class="muted">Asking the cluster</p>`}
+          ${changes.length ? preview(changes) : html`<p class="muted">${hint}</p>`}
         </section>
         <div class="buttons">
           <button type="button" @click=${() => dialog.close()}>Close</button>
-          <button class="primary" ?disabled=${!checked}>${verb}</button>
+          <button class="primary" ?disabled=${isBusy || count === 0}>${verb}${!isBusy && count && count < changes.length ? ` ${count} of ${changes.length}` : ""}</button>
         </div>
       </form>`,
       holder,
     );
   }
 
-  draw({});
+  draw();
   dialog.replaceChildren(holder);
   dialog.showModal();
-  dryRun();
+  edited();
+  offers(fields).then((names) => {
+    offered = names;
+    draw();
+  });
 }

@@ -2,6 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { badge, counted, filter, pager, size, table, total, vmLink, whenLoaded, words } from "./format.js";
 import { load } from "./live.js";
+import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
 
 const ROWS = 50;
@@ -11,10 +12,15 @@ const RELOAD_MILLIS = 30_000;
 
 const MANAGERS = { Host: "its host", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "replication" };
 
-const lines = (texts) => texts.filter(Boolean).map((text) => html`<div>${text}</div>`);
+const chosen = choice((vm) => `${vm.name} on ${vm.node}`);
+
+const canBeAdded = (vm) => actions.may("administrator") && !vm.clustered && vm.bestCare;
+
+const lines = (texts) =>
+  texts.some(Boolean) ? html`<div class="lines">${texts.filter(Boolean).map((text) => html`<div>${text}</div>`)}</div>` : nothing;
 
 const row = (vm) => [
-  vm.clustered ? vmLink(vm.name) : vm.name,
+  html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>`,
   vm.node,
   badge(vm.state),
   lines([vm.memory && size(vm.memory), vm.cpus && counted(vm.cpus, "processor")]),
@@ -22,7 +28,7 @@ const row = (vm) => [
   lines([...vm.disks.map((disk) => disk.path), ...vm.networks.map((name) => "switch " + name), ...vm.devices]),
   MANAGERS[vm.manager],
   lines([words(vm.bestCare ?? "None"), vm.obstacle]),
-  vm.clustered || !vm.bestCare ? nothing : actions.addVm(vm),
+  canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
 function list({ vms, silentNodes }, place) {
@@ -37,6 +43,7 @@ function list({ vms, silentNodes }, place) {
     <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> ${filter("Filter VMs", place)}</div>
     ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} are missing: ${value}.</p>`)}
     <div class="card">
+      ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
       ${table(
         "VMs on the hosts",
         ["VM", "Host", "State", "Size", "Guest", "Disks and devices", "Managed by", "Best care", "Action"],

@@ -30,7 +30,8 @@ export const duration = (seconds) =>
   seconds === undefined ? "" : seconds < 1 ? `${Math.round(seconds * 1000)} ms` : `${seconds.toFixed(1)} s`;
 
 const CLOCK = new Intl.DateTimeFormat(undefined, {
-  weekday: "short",
+  month: "short",
+  day: "numeric",
   hour: "2-digit",
   minute: "2-digit",
   second: "2-digit",
@@ -46,19 +47,32 @@ export function address({ view, ...query }) {
 
 export const vmLink = (name) => html`<a href=${address({ view: "vm", name })}>${name}</a>`;
 
-/** Draws a table that may scroll sideways. Each row is a list of cells. */
+/** Draws a table. Each row is a list of cells. On a narrow screen, each row becomes a list with the heads as its labels. */
 export const table = (label, heads, rows) => html`
   <div class="table" role="region" aria-label=${label} tabindex="0">
     <table>
       <thead><tr>${heads.map((head) => html`<th scope="col" aria-sort=${head.order ?? nothing}>${head.title ?? head}</th>`)}</tr></thead>
-      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell) => html`<td>${cell}</td>`)}</tr>`)}</tbody>
+      <tbody>${rows.map((cells) => html`<tr>${cells.map((cell, at) => html`<td data-label=${heads[at].label ?? heads[at]}>${cell}</td>`)}</tr>`)}</tbody>
     </table>
   </div>`;
+
+/** Draws a section with a heading, and the buttons that belong to all of it. */
+export const section = (id, heading, buttons, content) => html`
+  <section class="card" aria-labelledby=${id}>
+    <div class="title"><h2 id=${id}>${heading}</h2> <div class="buttons">${buttons}</div></div>
+    ${content}
+  </section>`;
+
+/** Sets the command at the end of an advice apart. */
+export function withCommand(text) {
+  const at = text.lastIndexOf(": drover ");
+  return at < 0 ? text : html`${text.slice(0, at)}: <code>${text.slice(at + 2)}</code>`;
+}
 
 export const refusal = (problem) => html`
   <div class="refusal">
     <p><strong>${sentence(problem.what)}:</strong> ${problem.why}</p>
-    ${problem.remedies.map((remedy) => html`<p>To do: ${remedy}</p>`)}
+    ${problem.remedies.map((remedy) => html`<p>${withCommand("To do: " + remedy)}</p>`)}
   </div>`;
 
 /** Draws the result of a query once it is there. */

@@ -1,7 +1,7 @@
 // Hosts as cards with their VMs in them, beside the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
 import { address, badge, counted, filter, mood, pager, sentence, size, table, words } from "./format.js";
-import { summary } from "./operations.js";
+import { recent } from "./operations.js";
 import * as actions from "./actions.js";
 
 function chip(vm, isArriving) {
@@ -99,7 +99,8 @@ const votes = (quorum) => html`
   </section>`;
 
 export function hosts(snapshot, place) {
-  const { nodes, operations, quorum, windowsClusters } = snapshot.status;
+  const { nodes, quorum, windowsClusters } = snapshot.status;
+  const latest = recent(snapshot).slice(0, 4);
   return html`
     <div class="columns">
       <section aria-labelledby="hosts">
@@ -113,7 +114,7 @@ export function hosts(snapshot, place) {
       <div class="side">
         <section class="card" aria-labelledby="recent">
           <h2 id="recent">Operations</h2>
-          ${operations.length ? operations.slice(0, 4).map((operation) => summary(snapshot, operation)) : html`<p class="muted">None yet.</p>`}
+          ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">None yet.</p>`}
         </section>
         ${quorum ? votes(quorum) : nothing} ${windowsClusters.map(windows)}
       </div>

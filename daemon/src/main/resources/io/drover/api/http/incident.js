@@ -1,10 +1,11 @@
-// The last failure as one story: its first sign, the proof, each VM's outage, and the events.
+// A failure as one story: its first sign, the proof, each VM's outage, and the events.
 import { html, nothing } from "./lit-html.js";
 import { duration, sentence, table, time, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 import { eventTable } from "./timeline.js";
 
 const OUTAGES_MAX = 200;
+const MINUTE_MILLIS = 60_000;
 
 const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${event.subject}: ${event.text}</dd>`;
 
@@ -27,11 +28,13 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes) => 
       </dl>
       ${outages.length ? outageTable(outages) : nothing}
     </section>
-    <section class="card" aria-label="Events">${eventTable(events)}</section>
+    <div class="card">${eventTable(events)}</div>
   </div>`;
 
-export const incident = () => html`
-  <div class="title"><h2>The last incident</h2></div>
-  ${whenLoaded(load("GetIncident"), (answer) =>
+const around = (at) => ({ since: new Date(Date.parse(at) - MINUTE_MILLIS), until: new Date(Date.parse(at) + MINUTE_MILLIS) });
+
+export const incident = (snapshot, { at }) => html`
+  <div class="title"><h2>${Date.parse(at) ? html`The incident of ${time(at)}` : "The last incident"}</h2></div>
+  ${whenLoaded(load("GetIncident", Date.parse(at) ? around(at) : {}), (answer) =>
     answer.incident ? story(answer.incident, answer.silentNodes) : html`<p class="card muted">The events show no failure.</p>`,
   )}`;

@@ -17,6 +17,17 @@ export function onChange(listener) {
   changed = listener;
 }
 
+/** Draws the page again, after a change that did not come from the agent. */
+export const redraw = () => changed();
+
+/** The agent answers the page's own address with the way to get in. */
+function leaveIfLoggedOut(response) {
+  if (response.status === 401) location.reload();
+  return response;
+}
+
+export const logOut = () => fetch("logout", { method: "POST" }).finally(() => location.replace("/"));
+
 /** Asks the agent for the snapshots that a place of the page needs. */
 export function follow(place) {
   stream?.close();
@@ -40,6 +51,8 @@ export function follow(place) {
   // The agent ends each stream after a while, so one error is no failure yet.
   stream.onerror = () => {
     if (!hasFailed) expect(FAILURE_MILLIS);
+    // A browser gives up on a stream that is refused, and does not say why.
+    if (stream.readyState === EventSource.CLOSED) fetch("healthz").then(leaveIfLoggedOut, () => {});
     hasFailed = true;
   };
   stream.onopen = () => {
@@ -71,7 +84,7 @@ export async function call(method, request, key) {
       method: "POST",
       headers: { "Content-Type": "application/json", ...(key && { "Idempotency-Key": key }) },
       body: JSON.stringify(request),
-    });
+    }).then(leaveIfLoggedOut);
     return { [response.ok ? "answer" : "problem"]: await response.json() };
   } catch {
     return { problem: { what: "the agent does not answer", why: "a change may or may not have been made", remedies: ["try again"] } };

@@ -1,6 +1,8 @@
 // Operations with their progress and steps.
 import { html, nothing } from "./lit-html.js";
 import { badge, duration, mood, sentence, table, time, total, vmLink, words } from "./format.js";
+import { failoverSummary } from "./failover.js";
+import { maintenance } from "./maintenance.js";
 import * as actions from "./actions.js";
 
 const title = ({ kind, node, vm }) => (node || vm ? `${sentence(words(kind))} ${node || vm}` : "Balance");
@@ -8,7 +10,7 @@ const title = ({ kind, node, vm }) => (node || vm ? `${sentence(words(kind))} ${
 /** "Running" is good news of a VM, but of an operation it only means that it is not over. */
 const state = (word) => badge(word, word === "Running" ? "busy" : mood(word));
 
-export function summary(snapshot, operation) {
+function summary(snapshot, operation) {
   const counts = snapshot.steps[operation.id];
   const done = counts.Done ?? 0;
   return html`
@@ -35,10 +37,23 @@ const steps = (operation) =>
     ]),
   );
 
-export const operations = (snapshot) => html`
-  <h2>Operations</h2>
-  ${snapshot.status.operations.length ? nothing : html`<p class="muted">None yet.</p>`}
-  ${snapshot.status.operations.map(
-    (operation) => html`
-    <article class="card">${summary(snapshot, operation)} ${operation.steps.length ? steps(operation) : nothing}</article>`,
-  )}`;
+/** Returns the operations and the failovers as {summary, operation}: those that run, and then the newest first. */
+export const recent = (snapshot) =>
+  [
+    ...snapshot.failovers.map((each) => ({ at: each.at, isOpen: each.down > 0, summary: () => failoverSummary(each) })),
+    ...snapshot.status.operations.map((operation) => ({
+      at: operation.createdAt,
+      isOpen: operation.state === "Running",
+      summary: () => summary(snapshot, operation),
+      operation,
+    })),
+  ].sort((one, other) => other.isOpen - one.isOpen || Date.parse(other.at) - Date.parse(one.at));
+
+export function operations(snapshot) {
+  const all = recent(snapshot);
+  return html`
+    ${maintenance()}
+    <h2>Operations</h2>
+    ${all.length ? nothing : html`<p class="muted">None yet.</p>`}
+    ${all.map(({ summary, operation }) => html`<article class="card">${summary()} ${operation?.steps.length ? steps(operation) : nothing}</article>`)}`;
+}

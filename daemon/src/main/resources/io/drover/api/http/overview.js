@@ -1,36 +1,28 @@
 // The cluster's verdict in one sentence, and its problems with what to do about them.
 import { html, nothing } from "./lit-html.js";
-import { address, counted, mood, sentence, total } from "./format.js";
+import { address, counted, mood, sentence, total, withCommand } from "./format.js";
 import * as actions from "./actions.js";
 
-/** The first pattern that matches a problem gives its advice. */
-const ADVICE = [
-  [/^node (\S+) is down/, () => "Start the host and its agent; it rejoins by itself."],
-  [
-    /^node (\S+) is isolated/,
-    (node) => html`Check its network and its agent. If you know that it is off: <code>drover node confirm-dead ${node}</code>`,
-  ],
-  [/^node (\S+) is quarantined/, (node) => html`Find out why it was lost so often, then ${actions.clearQuarantine(node)}`],
-  [/^node (\S+) is .*clear-faults/, (node) => html`When it is repaired: ${actions.clearFaults(node)}`],
-  [/^node (\S+) is .*drain failed/, () => html`See <a href="#operations">what could not move</a>, then drain it again.`],
-  [/^node (\S+) /, (node) => html`See <a href=${address({ view: "timeline", node })}>what happened on ${node}</a>.`],
-  [/^VM (.+?) is \w+: /, (name) => html`See <a href=${address({ view: "vm", name })}>what it waits for</a>.`],
-  [/^VM (.+?) could not fail over/, () => html`See <a href="#vms">where each VM would go</a>.`],
-  [/^the cluster is disarmed/, () => html`When the work is done: ${actions.arm()}`],
-  [/^rule /, () => html`Make room, or change <a href="#settings">the rule</a>.`],
-  [
-    /^(there is no (quorum|coordinator)|the coordination service)/,
-    () => html`Bring the missing hosts back. The last resort is <code>drover quorum force</code>.`,
-  ],
-  [/ voters answer/, () => "Bring the missing voter back before you take another host down."],
+/** The first pattern that matches a problem gives the way to it on this page. The advice comes from the cluster. */
+const WAYS = [
+  [/^node (\S+) is quarantined/, actions.clearQuarantine],
+  [/^node (\S+) is .*clear-faults/, actions.clearFaults],
+  [/^node (\S+) is .*drain failed/, () => html`<a href="#operations">What could not move</a>`],
+  [/^node (\S+) /, (node) => html`<a href=${address({ view: "timeline", node })}>History of ${node}</a>`],
+  [/^VM (.+?) is \w+: /, (name) => html`<a href=${address({ view: "vm", name })}>Open ${name}</a>`],
+  [/^VM (.+?) could not fail over/, () => html`<a href="#vms">All VMs</a>`],
+  [/^the cluster is disarmed/, actions.arm],
+  [/^rule /, () => html`<a href="#placement">The rules</a>`],
+  [/^the spare room/, () => html`<a href="#capacity">Capacity</a>`],
 ];
 
-function advice(problem) {
-  for (const [pattern, text] of ADVICE) {
-    const found = pattern.exec(problem);
-    if (found) return html`<span class="advice">${text(found[1])}</span>`;
-  }
-  return nothing;
+function problem(text, toDo) {
+  const [pattern, way] = WAYS.find(([each]) => each.test(text)) ?? [];
+  return html`
+    <li>
+      <span>${withCommand(sentence(text))} ${toDo ? html`<span class="advice">${withCommand("To do: " + toDo)}</span>` : nothing}</span>
+      ${way ? way(pattern.exec(text)[1]) : nothing}
+    </li>`;
 }
 
 function verdict({ status, nodes, vms, problems }) {
@@ -55,7 +47,7 @@ export function overview(snapshot) {
       ${
         problems
           ? html`<ul id="problems">
-        ${status.problems.map((problem) => html`<li><span>${sentence(problem)}</span> ${advice(problem)}</li>`)}
+        ${status.problems.map((text, at) => problem(text, status.toDo[at]))}
         ${problems > status.problems.length ? html`<li>And ${problems - status.problems.length} more.</li>` : nothing}
       </ul>`
           : nothing

@@ -2,7 +2,7 @@
 // Templates insert what comes from the cluster as text, never as markup.
 import { html, nothing, render } from "./lit-html.js";
 import { words } from "./format.js";
-import { follow, live, onChange } from "./live.js";
+import { follow, live, logOut, onChange } from "./live.js";
 import { overview } from "./overview.js";
 import { hosts } from "./hosts.js";
 import { vm, vms } from "./vms.js";
@@ -10,15 +10,20 @@ import { discover } from "./discover.js";
 import { operations } from "./operations.js";
 import { timeline } from "./timeline.js";
 import { incident } from "./incident.js";
+import { placement } from "./placement.js";
+import { capacity } from "./capacity.js";
 import { settings } from "./settings.js";
+import { banner } from "./failover.js";
 
-const VIEWS = { hosts, vms, vm, discover, operations, timeline, incident, settings };
+const VIEWS = { hosts, vms, vm, discover, operations, placement, capacity, timeline, incident, settings };
 const TABS = {
   hosts: "Hosts",
   vms: "VMs",
   discover: "Discover",
   operations: "Operations",
-  timeline: "Timeline",
+  placement: "Placement",
+  capacity: "Capacity",
+  timeline: "History",
   incident: "Incident",
   settings: "Settings",
 };
@@ -27,6 +32,9 @@ function place() {
   const [name, query] = location.hash.slice(1).split("?");
   return { view: Object.hasOwn(VIEWS, name) ? name : "hosts", ...Object.fromEntries(new URLSearchParams(query)) };
 }
+
+const visitor = ({ name, role, hasLogin }) => html`
+  <p class="visitor"><span><b>${name}</b> <small>${role}</small></span> ${hasLogin ? html`<button @click=${logOut}>Log out</button>` : nothing}</p>`;
 
 function draw() {
   const here = place();
@@ -44,12 +52,12 @@ function draw() {
       <p class="contact ${live.isLost ? "bad" : "good"}" role="status">
         ${live.isLost ? "No contact; this may be out of date" : snapshot ? `Live from ${snapshot.status.answeredBy}` : "Connecting"}
       </p>
+      ${snapshot ? visitor(snapshot) : nothing}
     </header>
     <main class=${live.isLost ? "stale" : ""}>
-      ${snapshot ? [overview(snapshot), live.view === here.view ? VIEWS[here.view](snapshot, here) : nothing] : nothing}
+      ${snapshot ? [banner(snapshot), overview(snapshot), live.view === here.view ? VIEWS[here.view](snapshot, here) : nothing] : nothing}
     </main>
     <footer>
-      ${snapshot ? html`<span>Your role: ${snapshot.role}</span>` : nothing}
       <a href="status.json">status.json</a> <a href="metrics">Metrics</a> <a href="api/v1/openapi.json">API</a>
     </footer>`,
     document.getElementById("page"),

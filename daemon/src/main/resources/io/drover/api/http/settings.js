@@ -1,22 +1,33 @@
-// Automatic action, rules and settings.
-import { html } from "./lit-html.js";
-import { badge, table, whenLoaded, words } from "./format.js";
-import { load } from "./live.js";
+// Automatic action, the backup and the settings.
+import { html, nothing } from "./lit-html.js";
+import { badge, counted, refusal, section, table, whenLoaded } from "./format.js";
+import { call, load, redraw } from "./live.js";
+import { save, today } from "./save.js";
 import * as actions from "./actions.js";
 
-const ruleRow = ({ rule, holds, where, why }) => [
-  rule.name,
-  words(rule.kind) + (rule.enforced ? ", enforced" : ""),
-  rule.vms.join(", "),
-  [badge(holds ? "holds" : "broken", holds ? "good" : "bad"), " ", [where, why].filter(Boolean).join("; ")],
-  actions.removeRule(rule.name),
-];
+let backupNews = nothing;
+
+async function backUp(cluster) {
+  const { answer, problem } = await call("GetBackup", {});
+  if (answer) save(`${cluster}-${today()}.backup`, "text/plain", answer.text);
+  backupNews = answer ? html`<p role="status">The backup has ${counted(answer.vms, "VM")}.</p>` : refusal(problem);
+  redraw();
+}
+
+const backup = ({ cluster }) =>
+  section(
+    "backup",
+    "Backup",
+    html`<button @click=${() => backUp(cluster)}>Download a backup</button>`,
+    html`<p class="muted">It has the list of VMs, the rules, the racks and the settings, but no disks and no keys.
+      To bring them back: <code>drover restore FILE</code></p> ${backupNews}`,
+  );
 
 const settingRow = (setting) => [
   html`<code>${setting.name}</code>`,
   setting.value === setting.defaultValue
     ? setting.value
-    : html`<b>${setting.value}</b> <span class="muted">(default ${setting.defaultValue})</span>`,
+    : html`<span><b>${setting.value}</b> <span class="muted">(default ${setting.defaultValue})</span></span>`,
   html`<span class="muted">${setting.meaning}</span>`,
   actions.setConfig(setting),
 ];
@@ -31,16 +42,13 @@ export function settings(snapshot) {
       </div>
       <p class="muted">A disarmed cluster fences, starts and moves nothing by itself.</p>
     </section>
-    ${whenLoaded(
-      load("GetConfig"),
-      ({ rules, settings }) => html`
-      <section class="card" aria-labelledby="rules">
-        <div class="title"><h2 id="rules">Rules</h2> <div class="buttons">${actions.addRule()}</div></div>
-        ${rules.length ? table("List of rules", ["Rule", "Keeps", "VMs", "State", "Action"], rules.map(ruleRow)) : html`<p class="muted">None yet.</p>`}
-      </section>
-      <section class="card" aria-labelledby="settings">
-        <h2 id="settings">Settings</h2>
-        ${table("List of settings", ["Setting", "Value", "Meaning", "Action"], settings.map(settingRow))}
-      </section>`,
+    ${backup(snapshot.status)}
+    ${whenLoaded(load("GetConfig"), ({ settings }) =>
+      section(
+        "settings",
+        "Settings",
+        nothing,
+        table("List of settings", ["Setting", "Value", "Meaning", "Action"], settings.map(settingRow)),
+      ),
     )}`;
 }

@@ -1,13 +1,18 @@
-// The events of the last day: how many there were each half hour, and the newest of them.
+// The events of a period: when they were, the newest of them, and all of them as a file.
 import { html, nothing, svg } from "./lit-html.js";
-import { address, badge, counted, mood, table, time, vmLink, whenLoaded } from "./format.js";
-import { load } from "./live.js";
+import { address, badge, counted, mood, refusal, table, time, vmLink, whenLoaded } from "./format.js";
+import { call, load, redraw } from "./live.js";
+import { csv, save, today } from "./save.js";
 
 const DAY_MILLIS = 24 * 60 * 60 * 1000;
+const PERIODS = { 1: "The last day", 7: "The last week", 30: "The last 30 days", 365: "The last year" };
+const LEVELS = { Info: "All events", Warning: "Warnings and errors", Error: "Errors" };
 const BARS = 48;
 const LOADED_MAX = 2000;
 const LISTED_MAX = 200;
-const SEVERITIES = ["Info", "Warning", "Error"];
+const SEVERITIES = Object.keys(LEVELS);
+
+let exportNews = nothing;
 
 /** Lists events, newest first. */
 export const eventTable = (events) =>
@@ -27,44 +32,73 @@ export const eventTable = (events) =>
       );
 
 /** A bar has the colour of its worst event. */
-function chart(events, from) {
+function chart(events, from, days) {
   const bars = Array.from({ length: BARS }, () => ({ count: 0, worst: 0 }));
   for (const event of events) {
-    const bar = bars[Math.min(BARS - 1, Math.max(0, Math.floor(((Date.parse(event.at) - from) / DAY_MILLIS) * BARS)))];
+    const bar = bars[Math.min(BARS - 1, Math.max(0, Math.floor(((Date.parse(event.at) - from) / (days * DAY_MILLIS)) * BARS)))];
     bar.count++;
     bar.worst = Math.max(bar.worst, SEVERITIES.indexOf(event.severity));
   }
   const most = Math.max(1, ...bars.map((bar) => bar.count));
   return html`
-    <svg class="chart" viewBox="0 0 ${BARS} 10" preserveAspectRatio="none" role="img" aria-label="Events in each half hour">
+    <svg class="chart" viewBox="0 0 ${BARS} 10" preserveAspectRatio="none" role="img" aria-label="Events over time">
       ${bars.map(({ count, worst }, index) => {
         const height = count ? 1 + (9 * count) / most : 0.2;
         return svg`<rect class=${mood(SEVERITIES[worst])} x=${index + 0.1} y=${10 - height} width="0.8" height=${height}>
           <title>${counted(count, "event")}</title></rect>`;
       })}
     </svg>
-    <p class="axis muted"><span>24 hours ago</span><span>12 hours ago</span><span>now</span></p>`;
+    <p class="axis muted"><span>${days === 1 ? "24 hours" : days + " days"} ago</span><span>now</span></p>`;
 }
 
-export function timeline(snapshot, place) {
-  const from = Date.parse(snapshot.status.at ?? new Date().toISOString()) - DAY_MILLIS;
+/** Saves all events of a query. An answer has only the newest, so it asks again for those before them. */
+async function exportAll(cluster, query) {
+  const found = new Map();
+  for (let until, before = -1; found.size > before;) {
+    before = found.size;
+    const { answer, problem } = await call("ListEvents", { ...query, until });
+    exportNews = answer ? html`<p role="status">Exporting: ${counted(found.size, "event")}</p>` : refusal(problem);
+    redraw();
+    if (problem) return;
+    answer.events.toReversed().forEach((event) => found.set(`${event.origin} ${event.sequence} ${event.at}`, event));
+    if (answer.events.length < LOADED_MAX) break;
+    until = new Date(Date.parse(answer.events[0].at) + 1);
+  }
+  const rows = [...found.values()]
+    .reverse()
+    .map(({ at, severity, origin, topic, subject, text, actor }) => [at, severity, origin, topic, subject, text, actor]);
+  save(`${cluster}-events-${today()}.csv`, "text/csv", csv([["Time", "Level", "Node", "Topic", "Subject", "Event", "By"], ...rows]));
+  exportNews = nothing;
+  redraw();
+}
+
+const select = (label, options, chosen, go) => html`
+  <select aria-label=${label} @change=${(event) => location.replace(address(go(event.target.value)))}>
+    ${Object.entries(options).map(([value, text]) => html`<option value=${value} ?selected=${value === String(chosen)}>${text}</option>`)}
+  </select>`;
+
+export function timeline({ status }, place) {
+  const days = Object.hasOwn(PERIODS, place.days) ? Number(place.days) : 1;
+  const from = Date.parse(status.at ?? new Date().toISOString()) - days * DAY_MILLIS;
   const least = place.severity ?? "Info";
-  const query = { node: place.node ?? "", leastSeverity: least, limit: LOADED_MAX };
+  const query = { node: place.node ?? "", leastSeverity: least, limit: LOADED_MAX, since: new Date(from) };
   return html`
     <div class="title">
-      <h2>The last day${place.node ? " on " + place.node : ""}</h2>
-      <select aria-label="Least level" @change=${(event) => location.replace(address({ ...place, severity: event.target.value }))}>
-        ${["All events", "Warnings and errors", "Errors"].map(
-          (text, index) => html`<option value=${SEVERITIES[index]} ?selected=${SEVERITIES[index] === least}>${text}</option>`,
-        )}
-      </select>
+      <h2>History${place.node ? " of " + place.node : ""}</h2>
+      <div class="buttons">
+        ${select("Period", PERIODS, days, (days) => ({ ...place, days }))}
+        ${select("Least level", LEVELS, least, (severity) => ({ ...place, severity }))}
+        <button @click=${() => exportAll(status.cluster, query)}>Export as CSV</button>
+      </div>
     </div>
+    ${exportNews}
     ${whenLoaded(
-      load("ListEvents", { ...query, since: new Date(from) }, JSON.stringify(query)),
+      // A longer period makes every host read more of its files.
+      load("ListEvents", query, address(place), days > 1 ? 30_000 : undefined),
       ({ events, silentNodes }) => html`
       <div class="card">
-        ${chart(events, from)}
-        ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are counted.</p>` : nothing}
+        ${chart(events, from, days)}
+        ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are counted. The export has all.</p>` : nothing}
         ${silentNodes.length ? html`<p>The events of ${silentNodes.join(", ")} are missing: no answer.</p>` : nothing}
       </div>
       <div class="card">${eventTable(events.slice(-LISTED_MAX))}</div>`,

@@ -2,6 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { address, badge, counted, duration, filter, pager, sentence, size, table, vmLink, whenLoaded, words } from "./format.js";
 import { load } from "./live.js";
+import { choice } from "./choosing.js";
 import { eventTable } from "./timeline.js";
 import * as actions from "./actions.js";
 
@@ -11,6 +12,7 @@ function head(column, place) {
   const sort = place.sort ?? "name";
   return {
     order: { [column]: "ascending", ["-" + column]: "descending" }[sort],
+    label: COLUMNS[column],
     title: html`<a href=${address({ ...place, sort: sort === column ? "-" + column : column, page: 0 })}>${COLUMNS[column]}</a>`,
   };
 }
@@ -19,14 +21,30 @@ const note = (vm) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : v
 
 const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : badge("no", "warn"));
 
+const chosen = choice((vm) => vm.name);
+
+const vmSettings = () => load("GetConfig").answer?.vmSettings ?? [];
+
+const buttons = (hosts) => (vms) => [
+  actions.start(vms),
+  actions.stop(vms),
+  actions.migrate(vms, hosts),
+  actions.setVms(vms, vmSettings()),
+  actions.removeVms(vms),
+];
+
 export const vms = (snapshot, place) => html`
-  <div class="title"><h2>${counted(snapshot.matching, "VM")}</h2> ${filter("Filter VMs", place)}</div>
+  <div class="title">
+    <h2>${counted(snapshot.matching, "VM")}</h2>
+    <div class="buttons">${filter("Filter VMs", place)} ${actions.may("administrator") ? html`<a href="#discover">Add VMs</a>` : nothing}</div>
+  </div>
   <div class="card">
+    ${actions.may("operator") ? chosen.bar(snapshot.status.vms, buttons(snapshot.targets)) : nothing}
     ${table(
       "VMs",
       [...Object.keys(COLUMNS).map((column) => head(column, place)), "Fails over", "Note"],
       snapshot.status.vms.map((vm) => [
-        vmLink(vm.name),
+        html`<span class="named">${actions.may("operator") ? chosen.box(vm) : nothing}${vmLink(vm.name)}</span>`,
         badge(vm.state),
         vm.node,
         size(vm.memory),
@@ -50,6 +68,7 @@ function facts(vm) {
     Restarts: vm.restarts,
     "Preferred hosts": vm.spec.preferredOwners.join(", ") || "none",
     "Possible hosts": vm.spec.possibleOwners.join(", ") || "all",
+    "Starts after": vm.spec.startAfter.join(", ") || "none",
     "Last move": move ? `${move.source} → ${move.target}, ${move.succeeded ? "blackout " + duration(move.blackout) : move.reason}` : "none",
   }).map(([name, value]) => html`<dt>${name}</dt><dd>${value}</dd>`);
 }
@@ -57,21 +76,22 @@ function facts(vm) {
 export const vm = (snapshot, { name = "" }) =>
   whenLoaded(
     load("ExplainVm", { vm: name }),
-    ({ vm, sentences, candidates }) => html`
+    ({ vm, sentences, candidates, settings }) => html`
   <div class="title">
     <h2>${vm.name}</h2> ${badge(vm.state)}
     <div class="buttons">
       ${
         vm.node
           ? actions.migrate(
-              vm.name,
+              [vm],
               candidates.filter((each) => each.possible && each.node !== vm.node).map((each) => each.node),
             )
           : nothing
       }
-      ${vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start(vm.name) : nothing}
-      ${vm.desired === "Running" ? actions.stop(vm.name) : nothing}
-      ${actions.setVm(vm.name, load("GetConfig").answer?.vmSettings ?? [])}
+      ${vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start([vm]) : nothing}
+      ${vm.desired === "Running" ? actions.stop([vm]) : nothing}
+      ${actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value])))}
+      ${actions.removeVms([vm])}
     </div>
   </div>
   <div class="columns">

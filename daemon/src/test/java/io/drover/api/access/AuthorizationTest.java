@@ -168,11 +168,11 @@ class AuthorizationTest {
         List<String> all = methods().map(MethodDescriptor::getBareMethodName).toList();
         List<String> viewer = words(
                 "Join GetStatus GetQuorum GetConfig GetCapacity ExplainVm ListOperations GetOperation WatchOperation ListEvents"
-                        + " WatchEvents DiscoverVms GetIncident");
+                        + " WatchEvents DiscoverVms GetIncident GetBackup CreateLoginLink");
         List<String> operator = new ArrayList<>(viewer);
-        operator.addAll(
-                words(
-                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm MigrateVm CancelVm CancelOperation"));
+        operator.addAll(words(
+                "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm MigrateVm CancelVm CancelOperation"
+                        + " PauseMaintenance CancelMaintenance"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"

@@ -169,7 +169,7 @@ class ApiCallsTest {
     void eachRoleMayCallWhatItMayCallOverGrpc(AccessRole role, @TempDir Path folder) throws Exception {
         TestPki pki = new TestPki(folder);
         server.close();
-        server = PageServer.start(ANY_PORT, Optional.of(pki.keys("node1", AccessRole.AGENT)), pages);
+        server = new ClosedPage(pki, Optional.empty(), pages).server;
         origin = "https://localhost:" + server.port();
         client = HttpClient.newBuilder()
                 .sslContext(pki.keys("night-shift", role).context(AccessRole.AGENT))

@@ -1,7 +1,6 @@
 package io.drover.api.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
@@ -9,8 +8,8 @@ import io.drover.api.http.Pages.Condition;
 import io.drover.model.ProblemException;
 import io.drover.model.ProblemKind;
 import io.drover.tls.AccessRole;
+import io.drover.tls.CertificateLedger;
 import io.drover.tls.TestPki;
-import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -25,14 +24,11 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -60,14 +56,10 @@ class PageServerTest {
     @Test
     void closedServerAnswersOnlyCertificatesThatAreStillValid(@TempDir Path folder) throws Exception {
         TestPki pki = new TestPki(folder);
-        TlsFolder files = pki.issue("node1", AccessRole.AGENT);
-        TlsKeys node = TlsKeys.ofNode(files, InstantSource.system());
         TlsKeys viewer = pki.keys("monitoring", AccessRole.VIEWER);
-        SSLContext anonymous = SSLContext.getInstance("TLS");
-        anonymous.init(null, new TrustManager[] {viewer.trustManager(AccessRole.AGENT)}, null);
-        try (PageServer closed = PageServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), Optional.of(node), pages)) {
-            HttpRequest request = HttpRequest.newBuilder(URI.create("https://localhost:" + closed.port() + "/metrics"))
+        try (ClosedPage closed = new ClosedPage(pki, Optional.empty(), pages)) {
+            HttpRequest request = HttpRequest.newBuilder(
+                            URI.create("https://localhost:" + closed.server.port() + "/metrics"))
                     .timeout(TIMEOUT)
                     .build();
             HttpClient known = HttpClient.newBuilder()
@@ -76,14 +68,10 @@ class PageServerTest {
             HttpResponse.BodyHandler<String> text = HttpResponse.BodyHandlers.ofString();
 
             assertThat(known.send(request, text).body()).isEqualTo(pages.metrics());
-            assertThatThrownBy(() -> HttpClient.newBuilder()
-                            .sslContext(anonymous)
-                            .build()
-                            .send(request, text))
-                    .isInstanceOf(IOException.class);
 
-            TestPki.revoke(viewer, files);
-            node.reloadLedger();
+            closed.certificates.merge(
+                    List.of(CertificateLedger.Line.of(viewer.identity().certificate(), viewer.subject())
+                            .revoked()));
             assertThat(known.send(request, text).statusCode())
                     .as("on the open connection")
                     .isEqualTo(403);

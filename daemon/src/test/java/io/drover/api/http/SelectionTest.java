@@ -3,6 +3,8 @@ package io.drover.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Timestamp;
+import io.drover.model.VmFailure;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmState;
@@ -65,5 +67,32 @@ class SelectionTest {
         assertThat(beyond.path("page").asInt()).isEqualTo(1);
         assertThat(names(new Selection("vms", "nothing", "", 0).of(status), "vms"))
                 .isEmpty();
+    }
+
+    @Test
+    void theVmsOfOneLostHostAreOneFailoverForADay() {
+        GetStatusResponse.Builder status =
+                cluster(2, 3).setAt(Timestamp.newBuilder().setSeconds(100_000));
+        int[] lostAt = {99_000, 99_002, 50_000, 1_000};
+        for (int i = 0; i < lostAt.length; i++) {
+            status.getVmsBuilder(i)
+                    .addFailuresBuilder()
+                    .setNode("hv9")
+                    .setReason(VmFailure.NODE_LOST)
+                    .getAtBuilder()
+                    .setSeconds(lostAt[i]);
+        }
+        status.getVmsBuilder(1).setState(VmState.VM_STATE_STARTING);
+        status.getVmsBuilder(5)
+                .addFailuresBuilder()
+                .setNode("hv1")
+                .setReason("it crashed")
+                .getAtBuilder()
+                .setSeconds(99_000);
+
+        JsonNode failovers = new Selection("", "", "", 0).of(status.build()).path("failovers");
+
+        assertThat(failovers.findValuesAsText("vms")).containsExactly("2", "1");
+        assertThat(failovers.findValuesAsText("down")).containsExactly("1", "0");
     }
 }

@@ -15,6 +15,7 @@ import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.Fault;
 import io.drover.model.NodeId;
 import io.drover.tls.AccessRole;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.CertifiedKey;
@@ -69,7 +70,7 @@ class CouriersTest {
 
     @BeforeAll
     static void startMailServer() throws IOException {
-        CertificateAuthority authority = CertificateAuthority.create("mail", Instant.now());
+        CertificateAuthority authority = CertificateAuthority.create("mail", AuthorityNames.LOCAL, Instant.now());
         CertifiedKey key = authority.issue(
                 new CertificateSubject("mail", AccessRole.AGENT, "mail"),
                 List.of("127.0.0.1"),

@@ -32,7 +32,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Three agents with one target, second by second. */
 class NotifierTest {
-    private static final String DOWN = "node hv9 is down: is proved down";
+    private static final String DOWN = "node hv9 is down: it failed, and runs no VMs";
     private static final String DISARMED = "the cluster is disarmed: all is off";
 
     private final Map<String, Notifier> agents = new TreeMap<>();

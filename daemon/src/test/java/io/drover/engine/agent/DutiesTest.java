@@ -118,7 +118,7 @@ class DutiesTest extends DutiesFixture {
         assertThat(claim.next().phase()).isEqualTo(new Phase.Placed(SELF, INCARNATION));
         assertThat(claim.next().generation()).isEqualTo(3);
         assertThat(claim.next().revision()).isEqualTo(10);
-        assertThat(claim.why()).isEqualTo("claims it");
+        assertThat(claim.why()).isEqualTo("is taken on by hv1");
     }
 
     @Test
@@ -128,7 +128,7 @@ class DutiesTest extends DutiesFixture {
 
         assertThat(adoption.next().phase()).isEqualTo(new Phase.Placed(SELF, INCARNATION));
         assertThat(adoption.next().failures()).isEmpty();
-        assertThat(adoption.why()).isEqualTo("adopts it");
+        assertThat(adoption.why()).isEqualTo("stays on hv1, whose agent has joined again");
         assertThat(next(adoption.next(), guest(GuestState.RUNNING))).isEmpty();
     }
 

@@ -39,7 +39,7 @@ class NodeEventsTest extends NodeCoreFixture {
 
         assertThat(events())
                 .containsExactly(
-                        "INFO claims it",
+                        "INFO is taken on by hv1",
                         "INFO starts on hv1",
                         "WARNING is paused because the lease is expiring on hv1");
     }
@@ -92,7 +92,7 @@ class NodeEventsTest extends NodeCoreFixture {
 
         assertThat(events())
                 .satisfiesExactly(
-                        event -> assertThat(event).startsWith("INFO a copy is destroyed: received without a session"),
-                        event -> assertThat(event).startsWith("WARNING recovered after a restart of the agent"));
+                        event -> assertThat(event).startsWith("INFO a copy is destroyed: it is left of a move"),
+                        event -> assertThat(event).startsWith("WARNING its interrupted move is settled"));
     }
 }

@@ -32,6 +32,10 @@ class MigrationTextTest {
         assertThat(MigrationText.ended(Fixture.AT_SOURCE, Fixture.AT_SOURCE.moved(figures))
                         .text())
                 .endsWith("moved from a to b in 900 ms, blackout at most 40 ms, 2.5 MB sent");
+        assertThat(MigrationText.ended(Fixture.AT_TARGET, Fixture.AT_TARGET.moved(figures))
+                        .text())
+                .as("the target, whose blackout would differ")
+                .endsWith("has arrived on b from a");
     }
 
     @ParameterizedTest

@@ -92,7 +92,7 @@ class PlanCheckerTest {
                         move(vm("x", 1, List.of(), List.of(new NodeId("c"))), "a", "b"),
                         move(vm("y", 1, List.of("lan", "dmz"), List.of()), "a", "b"),
                         move(vm("z", 1, List.of("lan", "dmz"), List.of(new NodeId("c"))), "a", "c")))
-                .containsExactly("x: b may not own it", "y: b lacks virtual switches: [dmz]");
+                .containsExactly("x: b may not own it", "y: b lacks virtual switches: dmz");
     }
 
     @Test

@@ -99,7 +99,7 @@ class PromisesTest {
 
         assertThat(promised()).isZero();
         assertThat(host.isReceiving()).isFalse();
-        assertThat(log.says("the promise ends")).isTrue();
+        assertThat(log.says("its memory is no longer reserved")).isTrue();
         assertThat(source.told.get(1))
                 .isInstanceOfSatisfying(
                         MigrationAction.SendTargetFailed.class,

@@ -89,8 +89,7 @@ public final class Fencing {
                 .toList();
         return voters.size() + " of " + view.voters().members().size() + " voters ("
                 + voters.stream().map(NodeId::value).collect(Collectors.joining(", "))
-                + ") have revoked incarnation " + evidence.incarnation()
-                + ", and its last lease has expired; allowing " + Suspicion.seconds(lease.killTime())
+                + ") refuse to renew its lease, which has expired; allowing " + Suspicion.seconds(lease.killTime())
                 + " to turn VMs off and a margin for clocks, it has run no VM since " + time(at);
     }
 
@@ -100,11 +99,7 @@ public final class Fencing {
 
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node, String proof) {
-        return Reason.of(
-                Severity.WARNING,
-                Topic.FENCING,
-                node.id(),
-                "is fenced: incarnation " + node.incarnation() + " runs no VMs: " + proof);
+        return Reason.of(Severity.WARNING, Topic.FENCING, node.id(), "is fenced: it runs no VMs: " + proof);
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */

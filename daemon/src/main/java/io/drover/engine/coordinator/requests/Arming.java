@@ -45,7 +45,7 @@ public final class Arming {
             return new Verdict.Refused(Problem.of(
                     ProblemKind.USAGE,
                     "the cluster is not disarmed",
-                    "for: " + length.orElseThrow() + " (expected: > PT0S)"));
+                    "for: it is no time at all (expected: more than 0s)"));
         }
         Optional<Instant> until = length.map(view.now()::plus);
         FailoverPolicy next =

@@ -150,7 +150,7 @@ final class FencingRequests {
         }
         return node.live()
                 .filter(session -> session.incarnation() == node.record().incarnation())
-                .map(session -> "its session with the coordination service has not ended yet");
+                .map(session -> "it is still connected to ZooKeeper");
     }
 
     static Verdict clearQuarantine(ClusterView view, Request.ClearQuarantine request) {

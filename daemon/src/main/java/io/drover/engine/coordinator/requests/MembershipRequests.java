@@ -17,6 +17,7 @@ import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
+import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.Optional;
 
@@ -86,7 +87,8 @@ final class MembershipRequests {
                 ? Optional.empty()
                 : Optional.of(Verdicts.refused(
                         what,
-                        "it may still run unmanaged guests, which could then be started twice: " + guests,
+                        "it may still run VMs that are not clustered, which could then be started twice: "
+                                + Summaries.all(guests),
                         "switch its host off, or never add those guests; then: drover node remove " + node.id()
                                 + " --force"));
     }

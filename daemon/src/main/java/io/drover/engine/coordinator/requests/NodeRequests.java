@@ -92,8 +92,8 @@ final class NodeRequests {
     private static Optional<Verdict> refusal(ClusterView view, Request.Drain request, NodeView node, String what) {
         Optional<Duration> deadline = request.deadline();
         if (deadline.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
-            return Optional.of(new Verdict.Refused(
-                    Problem.of(ProblemKind.USAGE, what, "drain deadline: " + deadline.get() + " (expected: > PT0S)")));
+            return Optional.of(new Verdict.Refused(Problem.of(
+                    ProblemKind.USAGE, what, "drain deadline: it is not after now (expected: more than 0s)")));
         }
         if (request.target().isPresent()) {
             NodeId target = request.target().get();

@@ -132,7 +132,7 @@ public final class QuorumForcing {
             if (silence.compareTo(view.settings().longestLease().duration()) < 0) {
                 return Optional.of("has been silent for only " + Suspicion.seconds(silence));
             } else if (node.live().isPresent()) {
-                return Optional.of("still has a session with the coordination service");
+                return Optional.of("is still connected to ZooKeeper");
             }
             return node.record().isExpectedBack(view.now())
                     ? Optional.of("has an agent that stopped cleanly, so its VMs may still run")

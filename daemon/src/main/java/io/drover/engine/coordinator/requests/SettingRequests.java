@@ -76,7 +76,7 @@ final class SettingRequests {
             return Verdicts.refused(
                     what,
                     hindrance.get(),
-                    "ask again when all nodes are up or proved down, or set a longer lease",
+                    "ask again when all nodes are up or down, or set a longer lease",
                     "drover status");
         }
         if (next.equals(view.settings())) {

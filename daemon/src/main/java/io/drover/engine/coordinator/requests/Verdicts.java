@@ -18,6 +18,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.text.NearMiss;
+import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,7 +37,7 @@ final class Verdicts {
         return new Verdict.Refused(Problem.of(
                 ProblemKind.USAGE,
                 "there is no node '" + node + "'",
-                "the cluster's nodes are " + view.nodes().keySet()
+                "the cluster's nodes are " + Summaries.all(view.nodes().keySet())
                         + NearMiss.hint(node.value(), References.nodeNames(view)),
                 "drover node list"));
     }

@@ -113,7 +113,9 @@ final class VmAdditions {
                     what,
                     found.text(),
                     "try again once that node answers",
-                    "if you have made sure that no host runs it: add --confirmed-off --reason TEXT");
+                    "if you have made sure that no host runs it: drover vm add " + id.argument()
+                            + " --confirmed-off --reason TEXT",
+                    "if that node is off, for all its VMs at once: drover node confirm-dead NODE --reason TEXT");
         }
         if (!id.isPlain()
                 && !isConfirmed

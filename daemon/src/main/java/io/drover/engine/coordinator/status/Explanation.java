@@ -51,8 +51,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
         new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
         sentences.addAll(wishes(vm, view));
-        sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off")
-                + "; its record has generation " + vm.generation() + ", and says " + phase(vm.phase()));
+        sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off"));
         vm.drainedFrom().ifPresent(node -> sentences.add("a drain took it from " + node + ", and it may return there"));
         // A move that succeeded, or began on another node, is no reason for the VM to be where it is now.
         vm.lastMigration()
@@ -113,18 +112,6 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         return vm.phase() instanceof Phase.Stopped
                 ? ""
                 : vm.phase().node().map(node -> " on " + node).orElse("");
-    }
-
-    private static String phase(Phase phase) {
-        if (phase instanceof Phase.Assigned assigned) {
-            return "that " + assigned.owner() + " may claim it";
-        } else if (phase instanceof Phase.Placed placed) {
-            return "that " + placed.owner() + " has it, with incarnation " + placed.incarnation();
-        } else if (phase instanceof Phase.Migrating migrating) {
-            return "that it moves from " + migrating.source() + " to " + migrating.target() + ", try "
-                    + migrating.attempt() + " of operation " + migrating.operation();
-        }
-        return "that it has no owner";
     }
 
     private static List<Candidate> candidates(VmRecord vm, ClusterView view) {

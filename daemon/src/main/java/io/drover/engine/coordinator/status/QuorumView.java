@@ -8,6 +8,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.VoterSet;
+import io.drover.model.text.Summaries;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -82,7 +83,8 @@ public record QuorumView(
         }
         boolean witness = node.record().witness();
         if (NodeStates.isHeard(node, view.now())) {
-            return new Voter(member, witness, true, "");
+            boolean isLost = Voters.isLost(member, view);
+            return new Voter(member, witness, !isLost, isLost ? "has lost its data, and cannot vote yet" : "");
         }
         boolean isDown = NodeStates.of(node, view) == NodeState.DOWN;
         return new Voter(member, witness, false, isDown ? "is down" : "does not report");
@@ -95,12 +97,12 @@ public record QuorumView(
         String figures = voters.size() - silent(voters).size() + " of " + voters.size() + " voters answer, "
                 + set.majority() + " are needed";
         if (spare < 0) {
-            return "there is no quorum: " + figures + "; bring back " + -spare + " of " + silent(voters);
+            return "there is no quorum: " + figures + "; bring back " + -spare + " of " + Summaries.all(silent(voters));
         }
         if (spare == 0) {
             List<NodeId> alive =
                     voters.stream().filter(Voter::alive).map(Voter::node).toList();
-            return figures + ": the loss of any one of " + alive + " stops the cluster";
+            return figures + ": the loss of any one of " + Summaries.all(alive) + " stops the cluster";
         }
         return figures + ": " + spare
                 + (spare == 1 ? " more may fail" : " more may fail, one after the other or together");
@@ -135,7 +137,7 @@ public record QuorumView(
                 .orElse(0);
         long servers = rest.stream().filter(node -> ensembleSize(node) > 0).count();
         long voters = rest.stream()
-                .filter(node -> view.voters().members().contains(node.id()))
+                .filter(node -> view.voters().members().contains(node.id()) && !Voters.isLost(node.id(), view))
                 .count();
         return voters >= view.voters().majority() && (ensemble == 0 || servers > ensemble / 2);
     }

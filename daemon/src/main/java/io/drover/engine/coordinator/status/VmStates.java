@@ -104,7 +104,7 @@ public final class VmStates {
     }
 
     private String unclaimed(NodeId owner) {
-        return round().busy().contains(owner) ? Starts.forSlot(view, owner) : "waiting for " + owner + " to claim it";
+        return round().busy().contains(owner) ? Starts.forSlot(view, owner) : "waiting for " + owner + " to start it";
     }
 
     private Round round() {

@@ -197,7 +197,7 @@ public final class NodeStates {
         } else if (Suspicion.of(node, view).isPresent()) {
             return "is suspected to be dead";
         }
-        return isHeard(node, view.now()) ? "has no session with the coordination service" : "is out of contact";
+        return isHeard(node, view.now()) ? "is not connected to ZooKeeper" : "is out of contact";
     }
 
     /** Returns why a node is isolated, with figures, worded to follow the node's name. */
@@ -215,7 +215,7 @@ public final class NodeStates {
             return "is suspected: " + suspicion.get().why();
         }
         if (isHeard(node, view.now())) {
-            return "has had no session with the coordination service for " + Suspicion.seconds(sessionless(node, view));
+            return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
         }
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
         return renewed.filter(age -> age.compareTo(SILENCE) < 0)
@@ -255,7 +255,7 @@ public final class NodeStates {
         if (node.record().mayHoldEarlierLease()) {
             return "it may hold a longer lease from earlier voters, which can last a minute" + power;
         }
-        return left.map(wait -> "its last promise ends in " + Suspicion.seconds(wait))
+        return left.map(wait -> "its lease ends in " + Suspicion.seconds(wait))
                         .orElse(evidence.promiseEnds().size() + " of "
                                 + view.voters().members().size() + " voters have answered, "
                                 + view.voters().majority() + " are needed")

@@ -130,7 +130,10 @@ public sealed interface Whereabouts {
                     : Optional.empty();
         }
         if (record.unmanaged().vms().contains(vm)) {
-            return Optional.of(new Unsure(node.id(), "ran it when it was last heard, and cannot be asked now", false));
+            return Optional.of(new Unsure(
+                    node.id(),
+                    "ran it outside the cluster when it was last heard; only clustered VMs are sure to stop on a lost host",
+                    false));
         }
         boolean mayLive = record.fencing() == FencingState.CLEAR || record.fencing() == FencingState.FENCING;
         boolean hasSpoken = record.unmanaged().incarnation() == record.incarnation();

@@ -93,7 +93,7 @@ class EvidenceCollectorTest {
         assertThat(Fencing.proof(takeover(fencing(just)), fencing(just))).isEmpty();
         assertThat(Fencing.proof(takeover(fencing(just + 0.001)), fencing(just + 0.001)))
                 .hasValueSatisfying(text -> assertThat(text)
-                        .contains("2 of 3 voters (hv1, hv2)", "incarnation 2", "1.0 s to turn VMs off"));
+                        .contains("2 of 3 voters (hv1, hv2)", "refuse to renew its lease", "1.0 s to turn VMs off"));
     }
 
     @Test

@@ -87,7 +87,7 @@ class DrainRequestsTest {
 
         assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
         assertThat(problem.what()).isEqualTo("there is no node 'hv9'");
-        assertThat(problem.why()).isEqualTo("the cluster's nodes are [hv1, hv2], did you mean 'hv1'?");
+        assertThat(problem.why()).isEqualTo("the cluster's nodes are hv1, hv2, did you mean 'hv1'?");
         assertThat(problem.remedies()).containsExactly("drover node list");
     }
 
@@ -114,7 +114,7 @@ class DrainRequestsTest {
         var problem = cluster.refused(Requests.drainWithin("hv1", Duration.ZERO));
 
         assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
-        assertThat(problem.why()).isEqualTo("drain deadline: PT0S (expected: > PT0S)");
+        assertThat(problem.why()).isEqualTo("drain deadline: it is not after now (expected: more than 0s)");
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
     }
 

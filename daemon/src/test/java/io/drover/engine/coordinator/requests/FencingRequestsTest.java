@@ -59,7 +59,7 @@ class FencingRequestsTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(3);
         assertThat(cluster.refused(Requests.fence("hv3")).why())
-                .startsWith("it is being fenced already: its last promise ends in ");
+                .startsWith("it is being fenced already: its lease ends in ");
     }
 
     @Test
@@ -189,12 +189,12 @@ class FencingRequestsTest {
         assertThat(one.spare()).isZero();
         assertThat(one.isAtRisk()).isTrue();
         assertThat(one.text())
-                .isEqualTo("2 of 3 voters answer, 2 are needed: the loss of any one of [hv1, hv2] stops the cluster");
+                .isEqualTo("2 of 3 voters answer, 2 are needed: the loss of any one of hv1, hv2 stops the cluster");
         assertThat(one.voters().get(2)).isEqualTo(new QuorumView.Voter(new NodeId("hv3"), false, false, "is down"));
         cluster.host("hv2").cut(true);
         cluster.ticks(10);
         assertThat(QuorumView.of(cluster.view()).text())
-                .isEqualTo("there is no quorum: 1 of 3 voters answer, 2 are needed; bring back 1 of [hv2, hv3]");
+                .isEqualTo("there is no quorum: 1 of 3 voters answer, 2 are needed; bring back 1 of hv2, hv3");
         assertThat(QuorumView.of(cluster.view()).isAtRisk()).isTrue();
         QuorumView none = QuorumView.of(ClusterModel.unfounded(2).view());
         assertThat(none.text()).startsWith("there are no voters yet");

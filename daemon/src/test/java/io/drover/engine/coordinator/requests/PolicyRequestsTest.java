@@ -170,7 +170,7 @@ class PolicyRequestsTest {
         assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why()).isEqualTo("the cluster is armed already");
         assertThat(cluster.refused(new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ZERO)))
                         .why())
-                .isEqualTo("for: PT0S (expected: > PT0S)");
+                .isEqualTo("for: it is no time at all (expected: more than 0s)");
     }
 
     @Test

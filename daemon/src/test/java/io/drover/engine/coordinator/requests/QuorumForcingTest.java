@@ -180,7 +180,7 @@ class QuorumForcingTest extends FailoverFixture {
         assertThat(Intake.answer(withSession, force()))
                 .isInstanceOfSatisfying(
                         Verdict.Refused.class,
-                        refused -> assertThat(refused.problem().why()).startsWith("hv2 still has a session"));
+                        refused -> assertThat(refused.problem().why()).startsWith("hv2 is still connected"));
     }
 
     @Test

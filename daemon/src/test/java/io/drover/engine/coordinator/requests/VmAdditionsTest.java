@@ -83,7 +83,8 @@ class VmAdditionsTest {
 
         assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
         assertThat(problem.why())
-                .isEqualTo("it may run on node hv3, which ran it when it was last heard, and cannot be asked now");
+                .isEqualTo(
+                        "it may run on node hv3, which ran it outside the cluster when it was last heard; only clustered VMs are sure to stop on a lost host");
         assertThat(problem.remedies()).anyMatch(remedy -> remedy.contains("--confirmed-off --reason"));
     }
 
@@ -311,7 +312,7 @@ class VmAdditionsTest {
         ClusterModel cluster = cutOff(takenOut());
         cluster.until(() -> !cluster.voters().members().contains(HV3), Duration.ofMinutes(2));
 
-        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("unmanaged guests", "vm1");
+        assertThat(cluster.refused(Requests.removeNode("hv3")).why()).contains("not clustered", "vm1");
 
         cluster.ask(new Request.RemoveNode(Requests.ADMIN, HV3, true));
         assertThat(cluster.nodes()).doesNotContainKey(HV3);

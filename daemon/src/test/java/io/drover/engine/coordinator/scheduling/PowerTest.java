@@ -313,7 +313,7 @@ class PowerTest {
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo(owner);
         assertThat(cluster.host(cluster.nodeOf("vm1")).guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.told())
-                .contains("vm1 is given to hv2 instead of hv1, which is out of contact and had not claimed it");
+                .contains("vm1 is given to hv2 instead of hv1, which is out of contact and had not begun to start it");
     }
 
     @Test

@@ -247,7 +247,7 @@ public final class Starts {
         NodeView known = view.nodes().get(owner);
         Optional<String> closed = known == null ? Optional.of("is unknown") : NodeStates.closed(known, view);
         if (closed.isPresent()) {
-            reassign(round, vm, owner, Set.of(), closed.get() + " and had not claimed it");
+            reassign(round, vm, owner, Set.of(), closed.get() + " and had not begun to start it");
         } else if (isOverdue(vm, view)) {
             Set<NodeId> barred = round.behind();
             barred.addAll(round.busy());

@@ -1,0 +1,208 @@
+package io.drover.api.access;
+
+import io.drover.model.Problem;
+import io.drover.model.ProblemException;
+import io.drover.model.ProblemKind;
+import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
+import io.drover.model.text.DurationText;
+import io.drover.tls.CertificateLedger;
+import io.drover.tls.CertificateLedger.Line;
+import io.drover.tls.NodeCertificates;
+import java.io.IOException;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.time.temporal.ChronoUnit;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Who is logged in to the page. A login is a line of the {@link CertificateLedger}, so it outlives its agent, and
+ * ending it on any host ends it on all, even without a quorum. Links are kept in this agent's memory. Methods that
+ * change something block on the disk. Thread-safe.
+ */
+public final class Logins {
+
+    /** Keeps one person's script from filling the ledger. */
+    private static final int OF_ONE_PERSON_MAX = 100;
+
+    private static final int LINKS_MAX = 1_000;
+    private static final int SECRET_BYTES = 32;
+    private static final String NO_LOGIN = "you are not logged in";
+    private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
+
+    private final NodeCertificates certificates;
+    private final Optional<Directory> directory;
+    private final Duration lifetime;
+    private final InstantSource clock;
+    private final Consumer<Reason> events;
+    private final SecureRandom random = new SecureRandom();
+    private final Map<String, Link> links = new HashMap<>();
+
+    private record Link(Person person, Instant expires) {}
+
+    /** Takes how long each login lasts. */
+    public Logins(
+            NodeCertificates certificates,
+            Optional<Directory> directory,
+            Duration lifetime,
+            InstantSource clock,
+            Consumer<Reason> events) {
+        this.certificates = certificates;
+        this.directory = directory;
+        this.lifetime = lifetime;
+        this.clock = clock;
+        this.events = events;
+    }
+
+    public Duration lifetime() {
+        return lifetime;
+    }
+
+    public boolean takesPasswords() {
+        return directory.isPresent();
+    }
+
+    /** Returns the account whose password a name stands for, in one spelling. */
+    public static String accountOf(String user) {
+        return Directory.accountOf(user).orElse("");
+    }
+
+    Instant now() {
+        return clock.instant();
+    }
+
+    /** Returns the secret of a new link. Throws {@link ProblemException} if too many wait already. */
+    synchronized String link(Person person, Instant expires) {
+        links.values().removeIf(link -> !link.expires.isAfter(now()));
+        if (links.size() >= LINKS_MAX) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.REFUSED,
+                    "no link is created",
+                    LINKS_MAX + " links wait to be opened",
+                    "try again later"));
+        }
+        String secret = newSecret();
+        links.put(secret, new Link(person, expires));
+        return secret;
+    }
+
+    /**
+     * Uses up a link, and returns the secret of the new login.
+     *
+     * @param address where the browser is
+     * @throws ProblemException if the link is not valid
+     */
+    public String byLink(String secret, String address) throws IOException {
+        Person person = take(secret)
+                .orElseThrow(() -> new ProblemException(Problem.of(
+                        ProblemKind.REFUSED,
+                        NO_LOGIN,
+                        "the link was used already, has expired, or is incomplete",
+                        "get another from 'drover page' on a host")));
+        return begin(person, "with a link, from " + address);
+    }
+
+    private synchronized Optional<Person> take(String secret) {
+        return Optional.ofNullable(links.remove(secret))
+                .filter(link -> link.expires.isAfter(now()))
+                .map(Link::person);
+    }
+
+    /** Like {@link #byLink}, for an account of the directory. Blocks on its controllers. */
+    public String byPassword(String user, String password, String address) throws IOException {
+        Directory asked = directory.orElseThrow(() -> new ProblemException(Problem.of(
+                ProblemKind.REFUSED,
+                NO_LOGIN,
+                "this host knows no directory",
+                "get a link from 'drover page' on a host")));
+        try {
+            return begin(asked.identify(user, password), "from " + address);
+        } catch (ProblemException e) {
+            // Strangers must not fill the events. The name is left out, because people type passwords in its place.
+            LOG.info("a login from {} fails: {}", address, e.problem().why());
+            throw e;
+        }
+    }
+
+    private String begin(Person person, String how) throws IOException {
+        Collection<Line> lines = certificates.keys().ledger().lines().values();
+        long own = lines.stream()
+                .filter(line -> line.name().equals(person.name())
+                        && line.loginRole().isPresent()
+                        && line.expires().isAfter(now()))
+                .count();
+        if (own >= OF_ONE_PERSON_MAX || lines.size() >= CertificateLedger.LINES_MAX) {
+            throw new ProblemException(Problem.of(
+                    ProblemKind.REFUSED,
+                    NO_LOGIN,
+                    "there have been too many logins in the last " + DurationText.format(lifetime),
+                    "try again later; programs use a certificate instead"));
+        }
+        String secret = newSecret();
+        Instant expires = now().plus(lifetime).truncatedTo(ChronoUnit.SECONDS);
+        certificates.merge(List.of(Line.ofLogin(secret, person.name(), person.role(), expires)));
+        tell(person, "logs in to the page as " + person.role() + ", " + how);
+        return secret;
+    }
+
+    /** Returns whose login has this secret; empty if it has ended, or never was. */
+    public Optional<Person> find(String secret) {
+        return certificates.keys().ledger().login(secret).filter(this::lasts).map(Logins::personOf);
+    }
+
+    /** Ends the login with this secret, if there is one. */
+    public void end(String secret) throws IOException {
+        Optional<Line> line = certificates.keys().ledger().login(secret).filter(this::lasts);
+        if (line.isPresent()) {
+            certificates.merge(List.of(line.get().revoked()));
+            tell(personOf(line.get()), "logs out of the page");
+        }
+    }
+
+    /** Returns the logins that last, by name. */
+    List<Line> all() {
+        return certificates.keys().ledger().lines().values().stream()
+                .filter(this::lasts)
+                .sorted(Comparator.comparing(Line::name).thenComparing(Line::expires))
+                .toList();
+    }
+
+    /** Forgets the links that would log in under one of these names. */
+    synchronized void dropLinksOf(Collection<String> names) {
+        links.values().removeIf(link -> names.contains(link.person.name()));
+    }
+
+    private boolean lasts(Line line) {
+        return line.loginRole().isPresent()
+                && !line.isRevoked()
+                && line.expires().isAfter(now());
+    }
+
+    static Person personOf(Line login) {
+        return new Person(login.name(), login.loginRole().orElseThrow());
+    }
+
+    private void tell(Person person, String what) {
+        events.accept(Reason.of(
+                        Severity.INFO, Topic.NODE, certificates.keys().subject().name(), person.name() + " " + what)
+                .by(person.name()));
+    }
+
+    private String newSecret() {
+        byte[] secret = new byte[SECRET_BYTES];
+        random.nextBytes(secret);
+        return Base64.getUrlEncoder().withoutPadding().encodeToString(secret);
+    }
+}

@@ -1,0 +1,74 @@
+package io.drover.api.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.drover.model.VmFailure;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.VmState;
+import io.drover.proto.v1.VmStatus;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Sums up the failovers of the last day for the page, from what each VM remembers of its lost hosts. Pure. */
+final class Failovers {
+    private static final Duration SHOWN_FOR = Duration.ofDays(1);
+
+    /** The VMs of one lost host are given up within seconds of each other. */
+    private static final Duration TOGETHER = Duration.ofMinutes(1);
+
+    private static final int SHOWN_MAX = 10;
+
+    private record Loss(String node, Instant at, boolean isBack) {}
+
+    private Failovers() {}
+
+    /** Returns {@code node}, {@code at}, its number of {@code vms} and how many of those are {@code down}; newest first. */
+    static ArrayNode of(GetStatusResponse status) {
+        Instant since = Times.fromProto(status.getAt()).minus(SHOWN_FOR);
+        List<Loss> losses = status.getVmsList().stream()
+                .filter(vm -> vm.getFailuresCount() > 0)
+                .flatMap(Failovers::losses)
+                .filter(loss -> loss.at().isAfter(since))
+                .sorted(Comparator.comparing(Loss::at).reversed())
+                .toList();
+        List<List<Loss>> groups = new ArrayList<>();
+        Map<String, List<Loss>> latest = new HashMap<>();
+        for (Loss loss : losses) {
+            List<Loss> group = latest.get(loss.node());
+            if (group == null || loss.at().isBefore(group.get(0).at().minus(TOGETHER))) {
+                group = new ArrayList<>();
+                latest.put(loss.node(), group);
+                groups.add(group);
+            }
+            group.add(loss);
+        }
+        ArrayNode list = JsonNodeFactory.instance.arrayNode();
+        groups.stream()
+                .limit(SHOWN_MAX)
+                .forEach(group -> list.addObject()
+                        .put("node", group.get(0).node())
+                        .put("at", group.get(group.size() - 1).at().toString())
+                        .put("vms", group.size())
+                        .put(
+                                "down",
+                                group.stream().filter(loss -> !loss.isBack()).count()));
+        return list;
+    }
+
+    private static Stream<Loss> losses(VmStatus vm) {
+        boolean isBack = vm.getState() == VmState.VM_STATE_RUNNING
+                || vm.getState() == VmState.VM_STATE_MIGRATING
+                || vm.getDesired() == DesiredState.DESIRED_STATE_OFF;
+        return vm.getFailuresList().stream()
+                .filter(failure -> failure.getReason().equals(VmFailure.NODE_LOST))
+                .map(failure -> new Loss(failure.getNode(), Times.fromProto(failure.getAt()), isBack));
+    }
+}

@@ -1,0 +1,29 @@
+package io.drover.api.maintenance;
+
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.MaintenanceStage;
+
+/**
+ * The pause or the end of a maintenance run, the same for the command and the API.
+ *
+ * @param effect what it does, as a phrase
+ * @param next the record afterwards, still with its former revision
+ */
+public record Interruption(String effect, MaintenanceRecord next) {
+    /** Makes a run stop once its current host is back. */
+    public static Interruption pause(MaintenanceRecord run) {
+        return new Interruption(
+                "pause the run before its next host",
+                run.toBuilder().setPaused(true).build());
+    }
+
+    /** Ends a run that has hosts left. A host on which work has begun counts as failed. */
+    public static Interruption cancel(MaintenanceRecord run) {
+        MaintenanceRecord.Builder next =
+                run.toBuilder().clearPending().clearRunner().clearPaused();
+        if (run.getStage() != MaintenanceStage.MAINTENANCE_STAGE_WAITING) {
+            next.putFailed(run.getPending(0), "the run was cancelled; it stays drained");
+        }
+        return new Interruption("end the run without " + String.join(", ", run.getPendingList()), next.build());
+    }
+}

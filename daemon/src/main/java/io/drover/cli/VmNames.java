@@ -1,0 +1,82 @@
+package io.drover.cli;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.VmStatus;
+import java.util.List;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The VMs that a command line names, one by one or by patterns with * and ?. */
+record VmNames(List<String> given) {
+    /** No VM's name has these characters. */
+    private static boolean isPattern(String text) {
+        return text.contains("*") || text.contains("?");
+    }
+
+    boolean hasPattern() {
+        return given.stream().anyMatch(VmNames::isPattern);
+    }
+
+    /** Returns whether a name is meant, in any case. */
+    boolean includes(String name) {
+        return given.stream().anyMatch(text -> matcher(text).test(name));
+    }
+
+    private static Predicate<String> matcher(String text) {
+        String regex = Pattern.quote(text).replaceAll("\\*+", "\\\\E.*\\\\Q").replace("?", "\\E.\\Q");
+        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .asMatchPredicate();
+    }
+
+    /** Acts on the clustered VMs that are meant, one after the other. With several, a refusal does not hold up the rest. */
+    ExitCode each(Drover program, ClusterClient client, Function<String, ExitCode> act) {
+        if (given.size() == 1 && !hasPattern()) {
+            return act.apply(given.get(0));
+        }
+        GetStatusResponse status = client.status();
+        // A mistyped name is found before anything is changed.
+        List<String> names = given.stream()
+                .flatMap(each -> named(status, each).stream())
+                .distinct()
+                .toList();
+        return program.printingOneList(() -> {
+            ExitCode code = ExitCode.DONE;
+            for (String name : names) {
+                ExitCode ended = tryOne(program, name, act);
+                code = code == ExitCode.DONE ? ended : code;
+            }
+            return code;
+        });
+    }
+
+    private static ExitCode tryOne(Drover program, String name, Function<String, ExitCode> act) {
+        try {
+            return act.apply(name);
+        } catch (CommandException e) {
+            if (e.code() != ExitCode.REFUSED) {
+                throw e;
+            }
+            program.note(e.text());
+            return e.code();
+        }
+    }
+
+    private static List<String> named(GetStatusResponse status, String text) {
+        if (!isPattern(text)) {
+            return List.of(Lookup.vm(status, text).getName());
+        }
+        List<String> names = status.getVmsList().stream()
+                .map(VmStatus::getName)
+                .filter(matcher(text))
+                .toList();
+        if (names.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "no VM matches '" + text + "'", "", "list them with: drover vm list");
+        }
+        return names;
+    }
+}

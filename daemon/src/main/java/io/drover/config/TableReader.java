@@ -1,0 +1,107 @@
+package io.drover.config;
+
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.dataformat.csv.CsvFactory;
+import com.fasterxml.jackson.dataformat.csv.CsvParser;
+import com.fasterxml.jackson.dataformat.csv.CsvSchema;
+import io.drover.config.YamlNode.Entry;
+import io.drover.config.YamlNode.Mapping;
+import io.drover.config.YamlNode.Place;
+import io.drover.config.YamlNode.Scalar;
+import io.drover.config.YamlNode.Sequence;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.regex.Pattern;
+
+/** Reads a table as spreadsheets and Export-Csv save it. Its first row has the keys, and each other becomes a mapping. */
+final class TableReader {
+    /** What Excel and Windows PowerShell may put before the keys. */
+    private static final Pattern PREAMBLE = Pattern.compile("(?i)\\A(?:(?:\"?sep=.\"?|#.*|[ \\t,;]*)\\n)*");
+
+    private static final String SEPARATORS = ",;\t|";
+
+    private TableReader() {}
+
+    /** Returns whether a file is a table and not YAML. Excel saves one with tabs as .txt. */
+    static boolean isTable(Path file, String text) {
+        String keys = firstRow(text);
+        return file.toString().toLowerCase(Locale.ROOT).matches(".*\\.[ct]sv")
+                || (keys.strip().contains("\t") && !keys.contains(":"));
+    }
+
+    private static String firstRow(String text) {
+        return PREAMBLE.matcher(text).replaceFirst("").lines().findFirst().orElse("");
+    }
+
+    /** Returns the rows that are not empty. A key that several columns have gets the list of their values. */
+    static List<YamlNode> read(String text, ConfigProblems problems) {
+        String table = PREAMBLE.matcher(text).replaceFirst("");
+        int skipped =
+                (int) text.substring(0, text.length() - table.length()).lines().count();
+        char separator = (char) firstRow(text)
+                .chars()
+                .filter(each -> SEPARATORS.indexOf(each) >= 0)
+                .findFirst()
+                .orElse(',');
+        List<List<Scalar>> rows = new ArrayList<>();
+        try (CsvParser parser =
+                new CsvFactory().enable(CsvParser.Feature.TRIM_SPACES).createParser(table)) {
+            parser.setSchema(CsvSchema.emptySchema().withColumnSeparator(separator));
+            for (JsonToken token = parser.nextToken(); token != null; token = parser.nextToken()) {
+                if (token == JsonToken.START_ARRAY) {
+                    rows.add(new ArrayList<>());
+                } else if (token == JsonToken.VALUE_STRING) {
+                    List<Scalar> row = rows.get(rows.size() - 1);
+                    Place place = new Place(skipped + rows.size(), row.size() + 1);
+                    row.add(new Scalar(place, parser.getText().replaceAll("^\\h+|\\h+$", "")));
+                }
+            }
+        } catch (IOException e) {
+            problems.add(new Place(skipped + rows.size(), 1), "", "a quotation mark is missing or out of place", "CSV");
+            return List.of();
+        }
+        return rows.stream()
+                .skip(1)
+                .filter(row -> row.stream().anyMatch(cell -> !cell.text().isEmpty()))
+                .<YamlNode>map(row -> mapping(rows.get(0), row, problems))
+                .toList();
+    }
+
+    private static Mapping mapping(List<Scalar> keys, List<Scalar> row, ConfigProblems problems) {
+        Map<String, List<YamlNode>> cells = new LinkedHashMap<>();
+        for (int i = 0; i < row.size(); i++) {
+            Scalar cell = row.get(i);
+            String key = i < keys.size() ? keys.get(i).text() : "";
+            if (cell.text().isEmpty()) {
+                continue;
+            } else if (key.isEmpty()) {
+                problems.add(
+                        cell.place(),
+                        "",
+                        "'" + cell.text() + "' is in a column without a name",
+                        "quotation marks around a value that has the separator");
+            } else {
+                cells.computeIfAbsent(key, unused -> new ArrayList<>()).add(cell);
+            }
+        }
+        Map<String, Entry> entries = new LinkedHashMap<>();
+        for (Scalar key : keys) {
+            List<YamlNode> values = cells.get(key.text());
+            if (values != null) {
+                entries.putIfAbsent(
+                        key.text(),
+                        new Entry(
+                                key.place(),
+                                values.size() == 1
+                                        ? values.get(0)
+                                        : new Sequence(values.get(0).place(), values)));
+            }
+        }
+        return new Mapping(row.get(0).place(), entries);
+    }
+}

@@ -1,0 +1,37 @@
+// The page for somebody without credentials. It loads nothing else, because nothing else is served to them.
+
+const form = document.querySelector("form");
+const refusal = document.getElementById("refusal");
+
+async function logIn(credentials) {
+  const request = { method: "POST", headers: { "Content-Type": "application/json" }, body: JSON.stringify(credentials) };
+  try {
+    const response = await fetch("login", request);
+    if (response.ok) return location.pathname === "/" ? location.reload() : location.replace("/");
+    const { why, remedies } = await response.json();
+    refusal.textContent = ["You are not logged in: " + why, ...remedies.map((remedy) => "To do: " + remedy)].join(". ") + ".";
+  } catch {
+    refusal.textContent = "The agent does not answer. Try again, or open the page of another host.";
+  }
+  refusal.hidden = false;
+}
+
+form.addEventListener("submit", async (event) => {
+  event.preventDefault();
+  const button = form.querySelector("button");
+  button.disabled = refusal.hidden = true;
+  await logIn(Object.fromEntries(new FormData(form)));
+  button.disabled = false;
+  form.password.value = "";
+});
+
+/** The secret of a link follows the #, so that no proxy or log sees it. */
+function followLink() {
+  if (location.pathname !== "/login" || !location.hash) return;
+  const link = location.hash.slice(1);
+  history.replaceState(null, "", "/login");
+  logIn({ link });
+}
+
+addEventListener("hashchange", followLink);
+followLink();

@@ -1,0 +1,56 @@
+// What decides where VMs run and in which order they start: rules, racks and the start order.
+import { html } from "./lit-html.js";
+import { badge, pager, section, table, vmLink, whenLoaded, words } from "./format.js";
+import { load } from "./live.js";
+import * as actions from "./actions.js";
+
+const list = (label, heads, rows, whenEmpty) => (rows.length ? table(label, heads, rows) : html`<p class="muted">${whenEmpty}</p>`);
+
+const ruleRow = ({ rule, holds, where, why }) => [
+  rule.name,
+  [words(rule.kind), ["Rack", "Site"].includes(rule.scope) && "by " + words(rule.scope), rule.enforced && "enforced"]
+    .filter(Boolean)
+    .join(", "),
+  rule.vms.join(", "),
+  html`<span>${badge(holds ? "holds" : "broken", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
+  actions.removeRule(rule.name),
+];
+
+const rackRow = (rack) => [
+  rack.name,
+  rack.site,
+  rack.nodes.join(", "),
+  html`<div class="buttons">${actions.setRack(rack)} ${actions.removeRack(rack.name)}</div>`,
+];
+
+const orderRow = (vm) => [vmLink(vm.name), vm.spec.startAfter.join(", "), actions.setStartOrder(vm)];
+
+export const placement = (snapshot, place) =>
+  whenLoaded(load("GetConfig"), ({ rules, racks }) => [
+    section(
+      "rules",
+      "Rules",
+      actions.addRule(),
+      list(
+        "List of rules",
+        ["Rule", "Keeps", "VMs", "State", "Action"],
+        rules.map(ruleRow),
+        "None yet. A rule keeps VMs apart, or together.",
+      ),
+    ),
+    section(
+      "racks",
+      "Racks",
+      actions.setRack(),
+      list("List of racks", ["Rack", "Site", "Hosts", "Action"], racks.map(rackRow), "None yet. The hosts of a rack may fail together."),
+    ),
+    section("order", "Start order", actions.addStartOrder(), [
+      list(
+        "VMs that wait",
+        ["VM", "Starts after", "Action"],
+        snapshot.status.vms.map(orderRow),
+        "No VM waits for another. Higher priorities start first.",
+      ),
+      pager(snapshot, place),
+    ]),
+  ]);

@@ -1,0 +1,17 @@
+// Files that the page hands to the browser.
+
+export function save(name, type, text) {
+  const link = document.createElement("a");
+  link.href = URL.createObjectURL(new Blob([text], { type }));
+  link.download = name;
+  link.click();
+  URL.revokeObjectURL(link.href);
+}
+
+/** A spreadsheet would run a cell that begins like a formula. */
+const cell = (text) => `"${text.replace(/^\s*[=+\-@]/, "'$&").replaceAll('"', '""')}"`;
+
+/** Returns rows of texts as CSV. Without the mark at its start, Excel would not read it as UTF-8. */
+export const csv = (rows) => "\ufeff" + rows.map((row) => row.map(cell).join(",") + "\r\n").join("");
+
+export const today = () => new Date().toISOString().slice(0, 10);

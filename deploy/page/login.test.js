@@ -1,0 +1,174 @@
+// A closed cluster of emulated Hyper-V hosts, whose first node asks a Samba domain controller. The tests run in order.
+import assert from "node:assert/strict";
+import { spawn } from "node:child_process";
+import { once } from "node:events";
+import { appendFileSync } from "node:fs";
+import { createServer } from "node:http";
+import { join } from "node:path";
+import { after, before, test } from "node:test";
+import { program } from "./browser.js";
+import { ADDRESS, DOMAIN, PASSWORD, startDomain } from "./domain.js";
+import { button, cleanUp, complaints, confirm, drover, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
+
+let domain, origin, agent;
+
+async function logIn(user, password = PASSWORD) {
+  await page.goto(origin + "/");
+  await page.getByLabel("Domain account").fill(user);
+  await page.getByLabel("Password").fill(password);
+  await button("Log in").click();
+}
+
+async function logOut() {
+  await button("Log out").click();
+  await shows("h1", "Log in to Drover");
+}
+
+/** Calls the API as the page does, and returns the status. */
+const post = (method, request) =>
+  page.evaluate(
+    async ([path, body]) => (await fetch(path, { method: "POST", headers: { "Content-Type": "application/json" }, body })).status,
+    ["/api/v1/" + method, JSON.stringify(request)],
+  );
+
+before(async () => {
+  domain = startDomain(join(home, "domain"), {
+    "Night Shift": ["anna"],
+    "Hyper-V Admins": ["Night Shift"],
+    Helpdesk: ["vera"],
+    Sales: ["otto"],
+  });
+  const options = "--tls --hypervisor hyperv-emulated --vms 10 --base-port 0 --start-timeout 4m --set lease.blip=30s";
+  const { pages } = await drover("local", "up", ...options.split(" "));
+  origin = new URL(pages[0]).origin;
+  await drover("vm", "remove", "*", "--yes");
+  const directory = {
+    domain: DOMAIN,
+    servers: [ADDRESS],
+    caFile: domain.certificate,
+    administrators: ["Hyper-V Admins"],
+    viewers: ["Helpdesk"],
+  };
+  const config = join(home, ".drover/local/node1.yaml");
+  appendFileSync(config, `page: ${JSON.stringify({ directory })}\n`);
+  const { pid } = (await drover("local", "status")).find((each) => each.node === "node1");
+  process.kill(pid);
+  await eventually(() => assert.throws(() => process.kill(pid, 0)));
+  agent = spawn(program("drover"), ["agent", "--config", config], { stdio: "ignore" });
+  await eventually(async () => assert.equal((await drover("status")).health, "Healthy"));
+  await openTab();
+});
+
+after(async () => {
+  await domain?.stop();
+  agent?.kill("SIGKILL");
+  await cleanUp();
+});
+
+test("a stranger learns how to get in, and wrong credentials get nothing", async () => {
+  assert.equal((await page.goto(origin + "/")).status(), 401);
+  await inspect("login");
+  domain.tool("user", "create", "gone", PASSWORD);
+  domain.tool("group", "addmembers", "Hyper-V Admins", "gone");
+  domain.tool("user", "setexpiry", "gone", "--days=0");
+  for (const [user, password, why] of [
+    ["anna", "guess", "the name or the password is wrong"],
+    ["nobody", PASSWORD, "the name or the password is wrong"],
+    ["*)(cn=anna", PASSWORD, "the name or the password is wrong"],
+    ["gone", PASSWORD, "the name or the password is wrong"],
+    ["otto", PASSWORD, "in none of the groups"],
+  ]) {
+    await logIn(user, password);
+    await shows("#refusal", why);
+    assert.equal(await post("GetStatus", {}), 401);
+  }
+  await inspect("refused");
+});
+
+test("an administrator of the domain adds ten VMs at once, drains a host and logs out", async () => {
+  await logIn("CORP\\Anna");
+  await shows(".visitor", /anna@corp.example\s+administrator/);
+  await open("Discover");
+  await page.getByLabel("Select all").check();
+  await inspect("discover-ten");
+  await button("Add 10 VMs").click();
+  await page.locator("dialog tbody tr").nth(9).waitFor();
+  await inspect("add-ten");
+  await confirm("Add");
+  await shows("#verdict", "10 VMs running");
+  await open("Hosts");
+  await button("Drain node2").click();
+  await confirm("Drain");
+  await shows(".operation", /Drain node2\s+completed.*anna@corp.example/s);
+  await inspect("logged-in");
+  const cookies = await page.context().cookies();
+  await logOut();
+  await page.context().addCookies(cookies);
+  assert.equal(await post("GetStatus", {}), 401);
+  const own = (await drover("events", "--limit", "1000")).filter((event) => event.actor === "anna@corp.example");
+  assert.match(own.map((event) => event.text).join("\n"), /logs in to the page as administrator.*logs out of the page/s);
+});
+
+test("a viewer can change nothing, and is thrown out on request", async () => {
+  await logIn("vera@corp.example");
+  await shows(".visitor", "viewer");
+  for (const [tab, content] of [
+    ["Hosts", ".host"],
+    ["VMs", "tbody tr"],
+    ["Placement", "#racks"],
+    ["Settings", "#settings"],
+  ]) {
+    await open(tab);
+    await page.locator(content).first().waitFor();
+    const controls = await page.locator("main").locator("button, [type=checkbox]").allTextContents();
+    assert.deepEqual(controls, tab === "Settings" ? ["Download a backup"] : []);
+  }
+  assert.equal(await post("DrainNode", { node: "node1" }), 403);
+  await drover("page", "logout", "vera@corp.example", "--yes");
+  await shows("h1", "Log in to Drover");
+});
+
+test("a link logs in once, and not after its time", async () => {
+  const late = await drover("page", "--for", "1s");
+  const { url } = await drover("page", "--as", "bob", "--role", "operator");
+  await page.goto(url);
+  await shows(".visitor", /bob\s+operator/);
+  await logOut();
+  await eventually(() => assert.ok(Date.now() > Date.parse(late.expires)));
+  for (const stale of [url, late.url]) {
+    await page.goto("about:blank");
+    await page.goto(stale);
+    await shows("#refusal", "used already, has expired");
+  }
+});
+
+test("another site gets nothing from a browser that is logged in", async (context) => {
+  await logIn("anna");
+  await shows(".visitor", "administrator");
+  // Browsers send cookies to another port of the same host, so this is the closest that a foreign page can be.
+  const site = createServer((request, response) => response.end("<title>Another site</title>")).listen(0, "127.0.0.1");
+  context.after(() => site.close().closeAllConnections());
+  await once(site, "listening");
+  await page.goto(`http://127.0.0.1:${site.address().port}/`);
+  for (const [path, request] of [
+    ["/api/v1/Disarm", { method: "POST", body: "{}" }],
+    ["/logout", { method: "POST" }],
+  ]) {
+    await page.evaluate(
+      ([url, request]) => fetch(url, { ...request, mode: "no-cors", credentials: "include" }).catch(() => {}),
+      [origin + path, request],
+    );
+  }
+  await assert.rejects(page.evaluate((url) => fetch(url, { credentials: "include" }), origin + "/status.json"));
+  await page.goto(origin + "/#settings");
+  await shows("[aria-labelledby=automatic] .badge", /^armed/);
+});
+
+test("without a domain controller, the page says to use a link", async () => {
+  await logOut();
+  await domain.stop();
+  await logIn("anna");
+  await shows("#refusal", "no domain controller can be asked");
+});
+
+test("the page is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

@@ -1,0 +1,93 @@
+<#
+.SYNOPSIS
+Does all that only a domain administrator can do for a cluster: the agents' account, and the hosts' delegation.
+
+.DESCRIPTION
+Run it where the module ActiveDirectory is installed. It only adds what is missing, so it may be run again, such as with
+a further host. -WhatIf changes nothing.
+
+ 1  creates the domain's root key for managed accounts, if there is none
+ 2  creates a group managed service account, whose password only these hosts may retrieve
+ 3  lets each host delegate to the others for live migration, and to them and the file servers for SMB
+
+.PARAMETER Hosts
+Fully qualified names of all hosts of the cluster.
+
+.PARAMETER FileServer
+Fully qualified names of the SMB servers that hold the VMs.
+
+.PARAMETER Account
+The name of the account, without its $. If you change it, give Install-Drover.ps1 its -ServiceAccount.
+
+.EXAMPLE
+.\Initialize-DroverDomain.ps1 -Hosts hv1.corp.example, hv2.corp.example, hv3.corp.example -FileServer fs.corp.example -WhatIf
+#>
+#Requires -Version 5.1
+#Requires -Modules ActiveDirectory
+[CmdletBinding(SupportsShouldProcess)]
+param(
+    [Parameter(Mandatory)] [ValidatePattern('^[\w-]+(\.[\w-]+)+$')] [string[]] $Hosts,
+    [ValidatePattern('^[\w-]+(\.[\w-]+)+$')] [string[]] $FileServer = @(),
+    [ValidatePattern('^[\w-]{1,15}$')] [string] $Account = 'drover'
+)
+Set-StrictMode -Version 3.0
+$ErrorActionPreference = 'Stop'
+
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Launcher.ps1')
+
+# Windows uses a new root key only after this long, so that every domain controller has it by then.
+$keyDelay = [timespan]::FromHours(10)
+
+function Initialize-RootKey {
+    [CmdletBinding(SupportsShouldProcess)]
+    param()
+
+    $keys = @(Get-KdsRootKey)
+    $isAlone = @(Get-ADDomainController -Filter '*').Count -eq 1
+    if (@($keys | Where-Object { $_.EffectiveTime -le (Get-Date) - $keyDelay }).Count -gt 0) {
+        return
+    } elseif ($keys.Count -eq 0 -and -not $PSCmdlet.ShouldProcess('the domain', 'create a root key for managed accounts')) {
+        return
+    } elseif ($keys.Count -eq 0 -and $isAlone) {
+        Add-KdsRootKey -EffectiveTime ((Get-Date) - $keyDelay) | Out-Null
+        return
+    } elseif ($keys.Count -eq 0) {
+        Add-KdsRootKey -EffectiveImmediately | Out-Null
+    }
+    throw "The domain's root key for managed accounts is new, and Windows uses it only after 10 hours. Run this again then, or give Install-Drover.ps1 a user with -ServiceAccount and -ServicePassword."
+}
+
+function Initialize-Account {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string[]] $Computer)
+
+    $existing = Get-ADServiceAccount -Filter "Name -eq '$Account'" -Properties 'PrincipalsAllowedToRetrieveManagedPassword'
+    if ($null -eq $existing) {
+        Initialize-RootKey
+        if ($PSCmdlet.ShouldProcess("$Account`$", "create, for $($Hosts -join ', ')")) {
+            $name = "$Account.$(($Hosts[0] -split '\.', 2)[1])"
+            New-ADServiceAccount -Name $Account -DNSHostName $name -PrincipalsAllowedToRetrieveManagedPassword $Computer
+        }
+        return
+    }
+    $present = @($existing.PrincipalsAllowedToRetrieveManagedPassword)
+    $missing = @($Computer | Where-Object { $_ -notin $present })
+    if ($missing.Count -gt 0 -and $PSCmdlet.ShouldProcess("$Account`$", "let $($missing -join '; ') use it")) {
+        Set-ADServiceAccount -Identity $Account -PrincipalsAllowedToRetrieveManagedPassword ($present + $missing)
+    }
+}
+
+$computers = foreach ($name in $Hosts) {
+    $short, $domain = $name -split '\.', 2
+    (Get-ADComputer -Identity $short -Server $domain).DistinguishedName
+}
+$arguments = @('host', 'setup', '--delegation-script') + $Hosts + @($FileServer | ForEach-Object { '--file-server', $_ })
+$delegation = Invoke-Drover -Argument $arguments -Failure 'Nothing was changed'
+
+# Delegation comes first, because the account may have to wait for its key.
+& ([scriptblock]::Create($delegation -join "`n"))
+Initialize-Account -Computer $computers
+if (-not $WhatIfPreference) {
+    Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')"
+}
