@@ -1,6 +1,7 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.model.GuestReport;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.VoterSet;
@@ -19,10 +20,19 @@ import java.util.function.Consumer;
 
 /** An agent's calls to other agents over the simulated network. */
 final class AgentCalls implements VoterCalls, ReportLine {
+    /** Reports that are closer together than this, in nanoseconds, were not sent by a timer. */
+    private static final long HASTY = 50_000_000;
+
+    private static final int HASTY_REPEATS_MAX = 500;
+
     private final SimCluster cluster;
     private final NodeId self;
     private final Program program;
     private final Defects defects;
+
+    private List<GuestReport> reported = List.of();
+    private long reportedAt;
+    private int hastyRepeats;
 
     // For defects only.
     private final List<CompletableFuture<Renewed>> unanswered = new ArrayList<>();
@@ -168,6 +178,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
 
     @Override
     public void send(String address, NodeReport report, Consumer<NodeOrders> orders) {
+        failIfRestless(report);
         NodeReport heard = new Misreadings(cluster).report(report);
         cluster.network()
                 .ask(
@@ -175,5 +186,16 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         address,
                         (other, reply) -> other.node().seat().heard(heard).ifPresent(reply),
                         orders);
+    }
+
+    /** A report whose answer causes the next one breaks no promise, but keeps two real hosts busy for nothing. */
+    private void failIfRestless(NodeReport report) {
+        long now = cluster.world().kernel().now();
+        hastyRepeats = now - reportedAt < HASTY && report.guests().equals(reported) ? hastyRepeats + 1 : 0;
+        reported = report.guests();
+        reportedAt = now;
+        if (hastyRepeats > HASTY_REPEATS_MAX) {
+            throw new IllegalStateException(self + " repeats its report without a pause");
+        }
     }
 }

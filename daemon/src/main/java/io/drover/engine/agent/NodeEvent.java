@@ -19,6 +19,9 @@ import java.util.SortedSet;
  * responses are ignored. A request times out after {@link NodeCore#TIMEOUT}.
  */
 public sealed interface NodeEvent {
+    /** An event that comes again and again, and is no news unless the core decides something. */
+    sealed interface Recurring extends NodeEvent {}
+
     /**
      * The node has joined. Sent once, as the first event.
      *
@@ -39,7 +42,7 @@ public sealed interface NodeEvent {
     }
 
     /** Time has passed. Due at {@link NodeCore#wakeAt}; an earlier tick is a no-op. */
-    record Tick() implements NodeEvent {}
+    record Tick() implements Recurring {}
 
     /** The node's lease state has changed. The initial state is {@link LeaseState#NONE}. */
     record LeaseChanged(LeaseState state) implements NodeEvent {}
@@ -60,7 +63,7 @@ public sealed interface NodeEvent {
      * These running guests are about to be added to the cluster and are now subject to the lease. Repeated until they
      * have records.
      */
-    record ToBeClustered(SortedSet<VmId> vms) implements NodeEvent {}
+    record ToBeClustered(SortedSet<VmId> vms) implements Recurring {}
 
     /** The node's assignments, which are empty if no record exists. */
     record AssignmentsRead(long id, Assignments assignments) implements NodeEvent {}
@@ -103,21 +106,21 @@ public sealed interface NodeEvent {
     record HostLeaves(boolean isSo) implements NodeEvent {}
 
     /** The coordinator says that the former host of these VMs is still proved dead. */
-    record Orphaned(List<VmId> vms) implements NodeEvent {
+    record Orphaned(List<VmId> vms) implements Recurring {
         public Orphaned {
             vms = List.copyOf(vms);
         }
     }
 
     /** The coordinator says that the VMs which these start after are ready. */
-    record Cleared(List<VmId> vms) implements NodeEvent {
+    record Cleared(List<VmId> vms) implements Recurring {
         public Cleared {
             vms = List.copyOf(vms);
         }
     }
 
     /** The coordinator says that these guests have been silent for long enough. */
-    record ToBeReset(List<VmId> vms) implements NodeEvent {
+    record ToBeReset(List<VmId> vms) implements Recurring {
         public ToBeReset {
             vms = List.copyOf(vms);
         }
@@ -153,5 +156,5 @@ public sealed interface NodeEvent {
     record GuardHolds(boolean isSo) implements NodeEvent {}
 
     /** The coordinator says that the source of this attempt is gone, so no offer will come. */
-    record SourceGone(VmId vm, OperationId operation, int attempt) implements NodeEvent {}
+    record SourceGone(VmId vm, OperationId operation, int attempt) implements Recurring {}
 }

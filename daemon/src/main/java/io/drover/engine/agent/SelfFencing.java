@@ -83,7 +83,10 @@ final class SelfFencing {
         if (isOverdue && core.isHeldByGuard) {
             // An agent that wakes from a stall has not seen yet that the guest is paused.
             vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, core.in(ASK_GUARD));
-            pause(vm);
+            // A poll that overlaps a call is not believed, so calls without a gap would never let it see that.
+            if (!core.isBlind(vm)) {
+                pause(vm);
+            }
         } else if (isOverdue) {
             turnOff(vm, "its lease has ended and it could not be paused");
         } else {

@@ -213,7 +213,8 @@ public final class GuestKeeper {
     private void give(NodeEvent event) {
         List<NodeDecision> decisions = core.on(event, loop.instant());
         decisions.forEach(this::carryOut);
-        if (!(event instanceof NodeEvent.Tick) || !decisions.isEmpty()) {
+        // Each report is answered with the standing orders. If those caused a report, the two would never rest.
+        if (!(event instanceof NodeEvent.Recurring) || !decisions.isEmpty()) {
             others.changed();
         }
     }
