@@ -195,6 +195,7 @@ test("a VM outside the cluster is shown, found and added", async () => {
   const before = await drover("vm", "show", "vm2");
   await open("vm2");
   await button("Remove vm2").click();
+  await shows("dialog .preview", "its guest is left as it is");
   await confirm("Remove");
   await open("Hosts");
   await open("1 VM outside the cluster");

@@ -13,6 +13,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -33,7 +34,8 @@ final class Incidents {
             "has no owner|was found not running|is given back|is (silent|stalled) on |is paused because the lease|is turned off on \\S+:"
                     + "|is stopped on .* because its host is failing");
     private static final Pattern GOES_ON = Pattern.compile("(?:starts|is resumed|is restored|works again) on (\\S+)$");
-    private static final Pattern UNHEARD = Pattern.compile("no report for ([0-9]{1,9}) s");
+    private static final Pattern UNHEARD =
+            Pattern.compile("(?:no report|no renewal seen by [^:]*?) for ([0-9]{1,9})(?:\\.[0-9]+)? s");
 
     private Incidents() {}
 
@@ -165,13 +167,16 @@ final class Incidents {
             return outage.setSource(namesHost ? words.get(words.indexOf("on") + 1) : stop.getOrigin());
         }
         for (Event news : between(events, span.first().minus(GAP), at(stop)).toList()) {
-            Matcher unheard = UNHEARD.matcher(news.getText());
-            boolean isMissed = news.getTopic().equals("node") && unheard.find();
+            // A new coordinator has had no report at all, but the voters know of the last renewal.
+            OptionalLong silence = UNHEARD.matcher(news.getText())
+                    .results()
+                    .mapToLong(found -> Long.parseLong(found.group(1)))
+                    .max();
+            boolean isMissed = news.getTopic().equals("node") && silence.isPresent();
             boolean isFirstWord =
                     news.getTopic().equals("fencing") && outage.getSource().isEmpty();
             if (words.contains(news.getSubject()) && (isMissed || isFirstWord)) {
-                Instant since = at(news).minusSeconds(isMissed ? Long.parseLong(unheard.group(1)) : 0);
-                outage.setSource(news.getSubject()).setSince(Times.toProto(since));
+                outage.setSource(news.getSubject()).setSince(Times.toProto(at(news).minusSeconds(silence.orElse(0))));
             }
         }
         return outage;

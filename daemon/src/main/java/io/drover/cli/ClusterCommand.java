@@ -64,7 +64,7 @@ final class ClusterCommand {
                 super.whatNext(client, status);
             }
             for (String other : hosts) {
-                String name = other.replaceFirst("(?<=[^0-9.])([0-9]*)\\..*", "$1");
+                String name = other.matches("[0-9.]+") ? other : other.replaceFirst("\\..*", "");
                 if (NameMatch.ofNode(name, Lookup.nodeNames(status)).isEmpty()) {
                     CreateJoinTokenRequest request = CreateJoinTokenRequest.newBuilder()
                             .setContext(RequestContext.newBuilder()

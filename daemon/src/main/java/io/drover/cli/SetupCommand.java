@@ -33,7 +33,10 @@ import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** Turns this host into a node. Everything that can be checked is checked before a token is used up. On a host that is that node already, it only sees to it that the node is up. */
+/**
+ * Turns this host into a node. Everything that can be checked is checked before a token is used up. On a host that is
+ * that node already, it only sees to it that the node is up.
+ */
 abstract class SetupCommand extends BaseCommand {
     /** Long enough for a host to reboot. */
     private static final Duration REPLACE_AFTER = Duration.ofMinutes(15);

@@ -65,11 +65,23 @@ final class TableReader {
             problems.add(new Place(skipped + rows.size(), 1), "", "a quotation mark is missing or out of place", "CSV");
             return List.of();
         }
+        if (rows.stream().anyMatch(row -> filled(row) > 1) && filled(rows.get(0)) == 1) {
+            problems.add(
+                    rows.get(0).get(0).place(),
+                    "",
+                    "this row does not name all columns",
+                    "their names in the first row, with no title above it");
+            return List.of();
+        }
         return rows.stream()
                 .skip(1)
-                .filter(row -> row.stream().anyMatch(cell -> !cell.text().isEmpty()))
+                .filter(row -> filled(row) > 0)
                 .<YamlNode>map(row -> mapping(rows.get(0), row, problems))
                 .toList();
+    }
+
+    private static long filled(List<Scalar> row) {
+        return row.stream().filter(cell -> !cell.text().isEmpty()).count();
     }
 
     private static Mapping mapping(List<Scalar> keys, List<Scalar> row, ConfigProblems problems) {
@@ -79,7 +91,8 @@ final class TableReader {
             String key = i < keys.size() ? keys.get(i).text() : "";
             if (cell.text().isEmpty()) {
                 continue;
-            } else if (key.isEmpty()) {
+            }
+            if (key.isEmpty()) {
                 problems.add(
                         cell.place(),
                         "",

@@ -80,4 +80,19 @@ class IncidentsTest {
         assertThat(Incidents.last(events, NOON.plusSeconds(600), NOON.plusSeconds(1200)))
                 .isEmpty();
     }
+
+    @Test
+    void theOutageOfALostCoordinatorBeginsWithItsLastRenewal() {
+        at(7205, Severity.WARNING, Topic.NODE, "hv2", "Joining -> Isolated (no report; its VMs are left alone)");
+        at(
+                7211,
+                Severity.WARNING,
+                Topic.FENCING,
+                "hv2",
+                "is suspected and being fenced: no report for 6.9 s and no renewal seen by hv1, hv3 for 11.4 s");
+        at(7213, Severity.WARNING, Topic.VM, "db", "has no owner: hv2 is gone");
+        at(7214, Severity.INFO, Topic.VM, "db", "starts on hv3");
+
+        assertThat(until(Instant.MAX).getOutages(0).getLength().getSeconds()).isEqualTo(14);
+    }
 }

@@ -20,6 +20,7 @@ import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostState;
+import io.drover.proto.v1.LoginStatus;
 import io.drover.proto.v1.MigrateVmResponse;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.QuorumStatus;
@@ -94,6 +95,7 @@ class DocumentsTest {
                 GetIncidentResponse.getDescriptor(),
                 DiscoveredVm.getDescriptor(),
                 CertificateStatus.getDescriptor(),
+                LoginStatus.getDescriptor(),
                 HostState.getDescriptor(),
                 HostFinding.getDescriptor(),
                 SmokeTestResult.getDescriptor())) {

@@ -58,6 +58,15 @@ class ExitCodeTest {
     }
 
     @Test
+    void aQueryThatTimesOutSpeaksOfNoChange() {
+        cluster.refuseBare(Status.DEADLINE_EXCEEDED);
+
+        assertThat(new Run(home).agents(cluster.address()).drover("status").err())
+                .contains("overloaded")
+                .doesNotContain("change");
+    }
+
+    @Test
     void aRefusalWithoutAnAccountIsJudgedByItsStatus() {
         assertThat(bare(Status.INVALID_ARGUMENT.withDescription("no such node")))
                 .isEqualTo(2);

@@ -142,6 +142,7 @@ class SeveralVmsTest {
                 "name/a/A | named twice",
                 "name,disk/a,one.vhdx/b,one.vhdx | several are given one.vhdx",
                 "name,memory/\"a,1GiB | quotation mark",
+                "Our VMs//name,memory/a,1GiB | no title above it",
                 "name,memory | has no row"
             })
     void aWrongTableAddsNothingAndNamesTheCause(String rows, String cause) throws IOException {

@@ -38,6 +38,41 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "slow-host-resumes-on-a-short-promise.yaml",
+                    new PlantedMistake(
+                            "every promise allows the blip of the terms",
+                            "engine.lease.ReleaseTime",
+                            "TimeOrder.shorter(terms.blip(), room.minus(terms.pauseBefore()))",
+                            "terms.blip()")),
+            Map.entry(
+                    "wiped-voter-is-no-spare.yaml",
+                    new PlantedMistake(
+                            "a voter that has lost its data is counted",
+                            "engine.coordinator.status.QuorumView",
+                            " && !Voters.isLost(node.id(), view)",
+                            "")),
+            Map.entry(
+                    "a-vm-left-behind-bars-its-rack.yaml",
+                    new PlantedMistake(
+                            "nothing stays with a lost host",
+                            "engine.placement.WhatIf",
+                            "if (affinity.hasWideRules()) {",
+                            "if (lost.isEmpty()) {")),
+            Map.entry(
+                    "no-failback-from-a-waiting-partner.yaml",
+                    new PlantedMistake(
+                            "a VM fails back without its waiting partner",
+                            "engine.coordinator.scheduling.automatic.Failback",
+                            "&& !hasWaitingPartner(round, vm.id())",
+                            "")),
+            Map.entry(
+                    "no-room-made-for-a-held-place.yaml",
+                    new PlantedMistake(
+                            "room is made for a VM whose place is held",
+                            "engine.coordinator.scheduling.automatic.RuleRepair",
+                            "return !hasPlace &&",
+                            "return !movers.isEmpty() &&")),
+            Map.entry(
                     "voters-grow-past-a-joiner.yaml",
                     new PlantedMistake(
                             "a node that was away is still away",

@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,13 @@ import org.junit.jupiter.params.provider.MethodSource;
 class ScenariosTest {
     private static final Path FOLDER = Path.of("src/test/resources/scenarios");
 
+    private static final int JOURNAL_LINES = 2_000;
+    private static final Pattern EVENT = Pattern.compile("^\\S+ \\[\\S+] ");
+
+    /** Also what Java prints for durations, lists and records. */
+    private static final Pattern INNER_WORD =
+            Pattern.compile("incarnation|generation|epoch|claim|adopt|session|PT\\d|] .*\\[");
+
     static List<Path> scenarios() throws IOException {
         try (Stream<Path> files = Files.walk(FOLDER)) {
             return files.filter(Files::isRegularFile).sorted().toList();
@@ -29,9 +37,14 @@ class ScenariosTest {
 
     @ParameterizedTest
     @MethodSource("scenarios")
-    void everyExpectationHolds(Path file) {
-        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), 0);
+    void everyExpectationHoldsAndEventsAreInWordsThatAdministratorsKnow(Path file) {
+        Result result = Play.play(ScenarioFiles.read(file, warning -> {}), JOURNAL_LINES);
+
         assertThat(result.broken()).as(result.name()).isEmpty();
+        assertThat(result.journal())
+                .filteredOn(EVENT.asPredicate())
+                .isNotEmpty()
+                .noneMatch(INNER_WORD.asPredicate());
     }
 
     @Test

@@ -70,7 +70,7 @@ public final class NodeDetails {
                                 + fault.getEvidence()));
         details.line("unclustered", String.join(", ", node.getOtherVmsList()));
         details.line("migrations", Integer.toUnsignedString(node.getMigrationsRunning()) + " running");
-        details.line("incarnation", Long.toUnsignedString(node.getIncarnation()));
+
         details.line("grpc", node.getGrpcAddress());
         details.line("http", node.getHttpAddress());
         details.line("version", node.getVersion());

@@ -44,7 +44,7 @@ public final class VmDetails {
                     outlook.getPossible() ? "to " + outlook.getTarget() : "not possible: " + outlook.getWhy());
         }
         details.line("drained from", vm.getDrainedFrom());
-        details.line("generation", Long.toUnsignedString(vm.getGeneration()));
+
         details.line("memory", Quantities.bytes(vm.getMemory()));
         details.line("processors", Integer.toUnsignedString(vm.getCpus()));
         details.line("priority", StateLabels.of(vm.getPriority()));

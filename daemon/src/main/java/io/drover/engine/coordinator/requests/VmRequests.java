@@ -66,9 +66,6 @@ final class VmRequests {
                     "if it does not start: stop it with 'drover vm stop "
                             + request.vm().argument() + "' first");
         }
-        if (request.context().dryRun()) {
-            return new Verdict.Planned(Plan.EMPTY);
-        }
         List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetVm(request.vm())));
         ofOwner(view, found.get()).ifPresent(puts::add);
         return new Verdict.Accepted(

@@ -148,10 +148,12 @@ class VmRequestsTest {
     }
 
     @Test
-    void dryRunOfARemoveChangesNothing() {
+    void dryRunOfARemoveTellsItsEffectAndChangesNothing() {
         ClusterModel cluster = cluster();
-        cluster.ask(new Request.RemoveVm(Requests.DRY_RUN, new VmId("vm1")));
+        Verdict verdict = cluster.ask(new Request.RemoveVm(Requests.DRY_RUN, new VmId("vm1")));
 
+        assertThat(((Verdict.Planned) verdict).effects())
+                .containsExactly("vm1 is removed from the cluster; its guest is left as it is");
         assertThat(cluster.vms()).hasSize(2);
     }
 
@@ -277,6 +279,8 @@ class VmRequestsTest {
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv2");
         assertThat(cluster.refused(Requests.migrateTo("vm2", "hv3")).why())
                 .isEqualTo("hv3: has no virtual switch 'dmz'");
+        assertThat(cluster.refused(Requests.migrateTo("vm2", "hv3")).remedies())
+                .anyMatch(remedy -> remedy.endsWith("for QEMU a Linux bridge"));
         assertThat(cluster.refused(Requests.migrateTo("vm1", "hv2")).why())
                 .isEqualTo("hv2: is not among its possible owners");
     }
