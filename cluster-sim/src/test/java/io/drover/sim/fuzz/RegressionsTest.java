@@ -38,6 +38,13 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "room-goes-to-a-higher-priority.yaml",
+                    new PlantedMistake(
+                            "a VM that fits nowhere takes nobody's room",
+                            "engine.placement.WhatIf",
+                            "demand.priority().compareTo(own) < 0",
+                            "false")),
+            Map.entry(
                     "slow-host-resumes-on-a-short-promise.yaml",
                     new PlantedMistake(
                             "every promise allows the blip of the terms",

@@ -2,11 +2,13 @@ package io.drover.engine.placement;
 
 import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
+import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -73,18 +75,20 @@ public final class WhatIf {
      * Where a VM would go.
      *
      * @param isBound whether its possible owners or the rules leave it no host, whatever the hosts have
+     * @param rival a VM of higher priority that fits nowhere, and could get this one's room if others moved aside
      */
-    public record Fate(Choice choice, boolean isBound) {}
+    public record Fate(Choice choice, boolean isBound, Optional<VmId> rival) {}
 
     /** Returns where each VM of a node would go if it had to leave. */
     public Map<VmId, Fate> fatesOn(NodeId node) {
         Solution plan = plan(List.of(node));
         Map<VmId, Fate> fates = new HashMap<>();
-        plan.placed()
-                .forEach(placed -> placed.demand()
-                        .party()
-                        .movers()
-                        .forEach(vm -> fates.put(vm.id(), new Fate(new Choice.Chosen(placed.target(), ""), false))));
+        Map<Priority, Optional<VmId>> rivals = new EnumMap<>(Priority.class);
+        plan.placed().forEach(placed -> {
+            Optional<VmId> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, own));
+            Fate fate = new Fate(new Choice.Chosen(placed.target(), ""), false, rival);
+            placed.demand().party().movers().forEach(vm -> fates.put(vm.id(), fate));
+        });
         for (Demand demand : plan.left()) {
             Fit fit = new Fit(demand.party(), plan.hosts(), affinity, Set.of());
             Choice nowhere = new Choice.Nowhere(plan.hosts().stream()
@@ -92,10 +96,35 @@ public final class WhatIf {
                     .sorted(Comparator.comparing(Host::id))
                     .flatMap(host -> fit.refusal(host).stream())
                     .toList());
-            Fate fate = new Fate(nowhere, isBound(demand, plan.hosts()));
+            Fate fate = new Fate(nowhere, isBound(demand, plan.hosts()), Optional.empty());
             demand.party().movers().forEach(vm -> fates.put(vm.id(), fate));
         }
         return fates;
+    }
+
+    private Optional<VmId> rival(Solution plan, Priority own) {
+        return plan.left().stream()
+                .filter(demand -> demand.priority().compareTo(own) < 0)
+                .filter(demand -> demand.memory() <= roomFor(demand, plan) && !isBarred(demand, plan.hosts()))
+                .map(demand -> demand.first().id())
+                .findFirst();
+    }
+
+    /** Returns the memory of all hosts together that is free, or planned for VMs of lower priority. */
+    private static long roomFor(Demand demand, Solution plan) {
+        return free(plan)
+                + plan.placed().stream()
+                        .filter(placed -> placed.demand().priority().compareTo(demand.priority()) > 0)
+                        .mapToLong(placed -> placed.demand().memory())
+                        .sum();
+    }
+
+    private static long free(Solution plan) {
+        long free = 0;
+        for (Host host : plan.hosts()) {
+            free += host.closed().isEmpty() ? Math.max(0, host.memoryFree()) : 0;
+        }
+        return free;
     }
 
     private boolean isBound(Demand demand, List<Host> rest) {
@@ -139,16 +168,12 @@ public final class WhatIf {
     private FailureImpact loss(List<Host> lost) {
         List<NodeId> nodes = lost.stream().map(Host::id).sorted().toList();
         Solution plan = plan(nodes);
-        long free = 0;
-        for (Host host : plan.hosts()) {
-            free += host.closed().isEmpty() ? Math.max(0, host.memoryFree()) : 0;
-        }
         List<VmSpec> homeless = new ArrayList<>();
         List<VmSpec> barred = new ArrayList<>();
         plan.left()
                 .forEach(demand -> (isBarred(demand, plan.hosts()) ? barred : homeless)
                         .addAll(demand.party().movers()));
-        return new FailureImpact(nodes, homeless, barred, free, true);
+        return new FailureImpact(nodes, homeless, barred, free(plan), true);
     }
 
     private Solution plan(List<NodeId> lost) {

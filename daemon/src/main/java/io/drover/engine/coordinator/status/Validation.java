@@ -97,7 +97,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                     obstacleOfVm(round.view(), vm)
                             .or(() -> waitingPartner(round, vm))
                             .or(() -> ofHost)
-                            .orElseGet(() -> placed(Objects.requireNonNull(fates.get(vm.id())))));
+                            .orElseGet(() -> afterLoss(Objects.requireNonNull(fates.get(vm.id())))));
         }
         Map<VmId, Outlook> outlooks = new HashMap<>(alone);
         vms.stream()
@@ -147,6 +147,12 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .findFirst()
                 .map(other ->
                         Outlook.not(Obstacle.KNOWN, "a rule keeps it with " + other.id() + ", which has no host"));
+    }
+
+    private static Outlook afterLoss(WhatIf.Fate fate) {
+        return fate.rival()
+                .map(other -> Outlook.not(Obstacle.LACK, "its room may go to " + other + ", whose priority is higher"))
+                .orElseGet(() -> placed(fate));
     }
 
     private static Outlook placed(WhatIf.Fate fate) {

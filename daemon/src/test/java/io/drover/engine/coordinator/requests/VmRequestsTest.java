@@ -153,7 +153,7 @@ class VmRequestsTest {
         Verdict verdict = cluster.ask(new Request.RemoveVm(Requests.DRY_RUN, new VmId("vm1")));
 
         assertThat(((Verdict.Planned) verdict).effects())
-                .containsExactly("vm1 is removed from the cluster; its guest is left as it is");
+                .containsExactly("vm1 is removed from the cluster; its guest is left as it is: maintenance");
         assertThat(cluster.vms()).hasSize(2);
     }
 
