@@ -197,7 +197,7 @@ class ClosedClusterLabTest {
                 root.resolve(node.name()).toString()));
         arguments.add(IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(",", "--ports=", "")));
         admin(arguments.toArray(String[]::new));
-        assertThat(run(arguments.toArray(String[]::new)).err()).contains("it is a node already");
+        assertThat(run(arguments.toArray(String[]::new)).err()).contains("this host is set up already");
         admin("config", "check", node.config().toString());
         nodes.add(node);
         node.startAgent();
