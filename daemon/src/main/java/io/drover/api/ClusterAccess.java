@@ -20,7 +20,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /**
- * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.ProblemException}; calls that only
+ * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.RequestException}; calls that only
  * the coordinator can answer fail with {@code NO_COORDINATOR} on other nodes.
  */
 public interface ClusterAccess {

@@ -5,9 +5,9 @@ import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.backup.BackupFile;
 import io.drover.api.maintenance.Interruption;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetBackupResponse;
@@ -224,8 +224,8 @@ public final class ClusterServiceServer implements BindableService {
         return cluster.config().thenCompose(config -> {
             MaintenanceRecord run = config.getMaintenance();
             if (run.getPendingCount() == 0) {
-                throw new ProblemException(
-                        Problem.of(ProblemKind.REFUSED, "nothing was changed", "no maintenance run is under way"));
+                throw new RequestException(
+                        RequestError.of(ErrorKind.REFUSED, "nothing was changed", "no maintenance run is under way"));
             }
             Interruption interruption = how.apply(run);
             SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()
@@ -268,8 +268,8 @@ public final class ClusterServiceServer implements BindableService {
     private CompletionStage<GetOperationResponse> operation(String id) {
         return cluster.operation(RequestCodec.operation(id))
                 .thenApply(found -> GetOperationResponse.newBuilder()
-                        .setOperation(found.orElseThrow(() -> new ProblemException(Problem.of(
-                                ProblemKind.USAGE,
+                        .setOperation(found.orElseThrow(() -> new RequestException(RequestError.of(
+                                ErrorKind.USAGE,
                                 "there is no operation '" + id + "'",
                                 "it never existed, or it ended too long ago",
                                 "drover op list"))))

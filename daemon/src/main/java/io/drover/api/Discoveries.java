@@ -5,12 +5,12 @@ import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Care;
+import io.drover.model.ErrorKind;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -36,7 +36,7 @@ public final class Discoveries {
     /**
      * Returns the nodes to ask: the one that is named, or all if the name is empty.
      *
-     * @throws ProblemException if there is no such node
+     * @throws RequestException if there is no such node
      */
     public static List<NodeId> hosts(ClusterView view, String name) {
         List<String> names = view.nodes().values().stream()
@@ -47,8 +47,8 @@ public final class Discoveries {
             return names.stream().map(NodeId::new).toList();
         }
         return List.of(new NodeId(NameMatch.ofNode(name, names)
-                .orElseThrow(() -> new ProblemException(Problem.of(
-                        ProblemKind.USAGE,
+                .orElseThrow(() -> new RequestException(RequestError.of(
+                        ErrorKind.USAGE,
                         "unknown node '" + Printable.line(name) + "'",
                         "no node of that name runs VMs" + NearMiss.hint(name, names),
                         "drover node list")))));

@@ -2,7 +2,7 @@ package io.drover.api;
 
 import io.drover.api.events.EventFollower;
 import io.drover.api.events.EventJournal;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.WatchEventsRequest;
@@ -60,7 +60,7 @@ final class EventWatch {
     void begin(EventJournal journal, int backlog) {
         try {
             own = journal.follow(backlog, this::happened);
-        } catch (ProblemException e) {
+        } catch (RequestException e) {
             out.fail(e);
             end();
             return;

@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -45,7 +45,7 @@ public final class Forwarding {
         if (cluster.coordinates()) {
             try {
                 here.run();
-            } catch (ProblemException e) {
+            } catch (RequestException e) {
                 out.onError(ProblemTrailer.toStatus(e));
             }
         } else if (isForwarded() || coordinator.isEmpty()) {
@@ -97,8 +97,8 @@ public final class Forwarding {
     }
 
     private static Throwable noCoordinator(String why) {
-        return ProblemTrailer.toStatus(Problem.of(
-                ProblemKind.NO_COORDINATOR,
+        return ProblemTrailer.toStatus(RequestError.of(
+                ErrorKind.NO_COORDINATOR,
                 "the cluster cannot take requests now",
                 why,
                 "try again in a few seconds",

@@ -1,8 +1,8 @@
 package io.drover.api;
 
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaveRequest;
@@ -44,8 +44,8 @@ public final class HostServer extends HostServiceGrpc.HostServiceImplBase {
     @Override
     public void leave(LeaveRequest request, StreamObserver<LeaveResponse> out) {
         if (!Callers.isOfThisHost()) {
-            out.onError(ProblemTrailer.toStatus(Problem.of(
-                    ProblemKind.REFUSED,
+            out.onError(ProblemTrailer.toStatus(RequestError.of(
+                    ErrorKind.REFUSED,
                     "the shutdown notice is refused",
                     "only the host itself may announce its shutdown, and this call came from another host",
                     "drover node drain NODE")));

@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -130,8 +130,8 @@ final class PacedStream<T> {
                 watch();
                 return;
             }
-            fail(new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            fail(new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     "the stream was closed",
                     "the client read nothing for " + timeout.toSeconds() + " s",
                     "read it as it comes, or ask again")));

@@ -3,9 +3,9 @@ package io.drover.api;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;
@@ -89,8 +89,8 @@ record Paging(int size, String token) {
             return Optional.empty();
         }
         if (!token.isEmpty() && sections.stream().noneMatch(section -> token.startsWith(section.field + "."))) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "the page token is not valid",
                     "it does not come from an answer to this call",
                     "ask again without a token"));

@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
@@ -30,19 +30,16 @@ public final class ProblemTrailer {
         if (cause instanceof StatusRuntimeException already) {
             return already;
         }
-        if (cause instanceof ProblemException known) {
+        if (cause instanceof RequestException known) {
             return toStatus(known.problem());
         }
         LOG.error("a request failed unexpectedly", cause);
-        return toStatus(Problem.of(
-                ProblemKind.FAILED,
-                "the request failed",
-                "an error inside the agent: " + cause,
-                "see the agent's log"));
+        return toStatus(RequestError.of(
+                ErrorKind.FAILED, "the request failed", "an error inside the agent: " + cause, "see the agent's log"));
     }
 
     /** The error that a client gets for a problem. */
-    public static StatusRuntimeException toStatus(Problem problem) {
+    public static StatusRuntimeException toStatus(RequestError problem) {
         Metadata trailers = new Metadata();
         trailers.put(KEY, toProto(problem));
         return status(problem.kind())
@@ -51,7 +48,7 @@ public final class ProblemTrailer {
     }
 
     /** Returns a problem as clients get it. */
-    public static io.drover.proto.v1.Problem toProto(Problem problem) {
+    public static io.drover.proto.v1.Problem toProto(RequestError problem) {
         return io.drover.proto.v1.Problem.newBuilder()
                 .setKind(Enums.PROBLEM_KIND.toProto(problem.kind()))
                 .setWhat(problem.what())
@@ -66,7 +63,7 @@ public final class ProblemTrailer {
                 .flatMap(trailers -> Optional.ofNullable(trailers.get(KEY)));
     }
 
-    private static Status status(ProblemKind kind) {
+    private static Status status(ErrorKind kind) {
         return switch (kind) {
             case FAILED -> Status.INTERNAL;
             case USAGE -> Status.INVALID_ARGUMENT;

@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeReport;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.ReportServiceGrpc;
@@ -64,8 +64,8 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
             try {
                 report = ReportCodec.fromProto(request);
             } catch (IllegalArgumentException e) {
-                fail(Problem.of(
-                        ProblemKind.USAGE,
+                fail(RequestError.of(
+                        ErrorKind.USAGE,
                         "the report is not accepted",
                         String.valueOf(e.getMessage()),
                         "run the same version of Drover on all nodes"));
@@ -73,8 +73,8 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
             }
             receiver.report(report).whenComplete((answer, failure) -> {
                 if (failure != null || answer.isEmpty()) {
-                    fail(Problem.of(
-                            ProblemKind.NO_COORDINATOR,
+                    fail(RequestError.of(
+                            ErrorKind.NO_COORDINATOR,
                             "the report is not accepted",
                             "this node does not coordinate",
                             "report to the coordinator"));
@@ -95,7 +95,7 @@ public final class ReportServer extends ReportServiceGrpc.ReportServiceImplBase 
             }
         }
 
-        private synchronized void fail(Problem problem) {
+        private synchronized void fail(RequestError problem) {
             if (!ended) {
                 ended = true;
                 out.onError(ProblemTrailer.toStatus(problem));

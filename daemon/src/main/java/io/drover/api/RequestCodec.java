@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.Immovable;
 import io.drover.model.Limits;
@@ -17,11 +18,10 @@ import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.VmId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
@@ -131,7 +131,7 @@ public final class RequestCodec {
     /**
      * Reads the message of one of the {@link #methods}.
      *
-     * @throws ProblemException if it is invalid
+     * @throws RequestException if it is invalid
      */
     public static <Q> Request read(MethodDescriptor<Q, ?> method, Q message) {
         return checked(() -> Objects.requireNonNull(READERS.get(method)).apply(message));
@@ -385,8 +385,8 @@ public final class RequestCodec {
         try {
             return read.get();
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()), "drover --help"));
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()), "drover --help"));
         }
     }
 
@@ -400,8 +400,8 @@ public final class RequestCodec {
 
     private static String limited(String what, String text) {
         if (text.length() > Limits.TEXT) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "the request is not accepted",
                     what + ": " + text.length() + " characters (expected: at most " + Limits.TEXT + ")",
                     "shorten it"));

@@ -1,10 +1,10 @@
 package io.drover.api;
 
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.VmId;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddRuleRequest;
@@ -68,14 +68,14 @@ final class RoleTakeOver {
         if (level < FeatureLevel.CARE) {
             throw VmAdoption.refusal(
                     request,
-                    ProblemKind.REFUSED,
+                    ErrorKind.REFUSED,
                     "the cluster still admits versions of Drover that know no roles",
                     "drover upgrade commit");
         }
         if (!vm.hasRole()) {
             throw VmAdoption.refusal(
                     request,
-                    ProblemKind.REFUSED,
+                    ErrorKind.REFUSED,
                     "its Windows cluster does not say which role it is",
                     "note its policies, and remove the role with: Get-ClusterGroup -VMId " + vm.getHypervisorId()
                             + " | Remove-ClusterGroup -RemoveResources");
@@ -88,7 +88,7 @@ final class RoleTakeOver {
                 .exceptionally(failure -> {
                     throw VmAdoption.refusal(
                             request,
-                            ProblemKind.FAILED,
+                            ErrorKind.FAILED,
                             "its owners cannot be read: " + VmDiscovery.why(failure),
                             "drover host smoke-test");
                 });
@@ -167,9 +167,9 @@ final class RoleTakeOver {
                 });
     }
 
-    private ProblemException staysRole(String why, String remedy) {
-        return new ProblemException(Problem.of(
-                ProblemKind.FAILED,
+    private RequestException staysRole(String why, String remedy) {
+        return new RequestException(RequestError.of(
+                ErrorKind.FAILED,
                 "VM '" + vm.getName() + "' is added, and is only watched as long as it is a role",
                 why,
                 remedy));

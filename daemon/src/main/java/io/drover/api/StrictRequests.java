@@ -2,8 +2,8 @@ package io.drover.api;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -35,8 +35,8 @@ public final class StrictRequests implements ServerInterceptor {
                     return;
                 }
                 isRefused = true;
-                StatusRuntimeException refusal = ProblemTrailer.toStatus(Problem.of(
-                        ProblemKind.REFUSED,
+                StatusRuntimeException refusal = ProblemTrailer.toStatus(RequestError.of(
+                        ErrorKind.REFUSED,
                         "nothing is changed",
                         "the agent is too old to understand " + unknown.get(),
                         "upgrade all nodes, or leave out the newer option"));

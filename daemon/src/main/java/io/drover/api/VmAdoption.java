@@ -1,10 +1,10 @@
 package io.drover.api;
 
 import io.drover.model.ByteCount;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Summaries;
@@ -70,7 +70,7 @@ final class VmAdoption {
         if (fit.isEmpty() && !named.isEmpty() && !isImportable(asked)) {
             throw refusal(
                     request,
-                    ProblemKind.REFUSED,
+                    ErrorKind.REFUSED,
                     "on " + named.get(0).getNode() + ", " + named.get(0).getObstacle(),
                     "drover vm discover");
         }
@@ -83,7 +83,7 @@ final class VmAdoption {
         if (meant.stream().map(files).distinct().count() > 1) {
             throw refusal(
                     request,
-                    ProblemKind.REFUSED,
+                    ErrorKind.REFUSED,
                     "several VMs have this name: "
                             + meant.stream()
                                     .map(vm -> (vm.getHypervisorId().isEmpty() ? "one" : vm.getHypervisorId()) + " on "
@@ -122,17 +122,17 @@ final class VmAdoption {
         }
         throw refusal(
                 request,
-                found.computers().isEmpty() || silent.isEmpty() ? ProblemKind.USAGE : ProblemKind.REFUSED,
+                found.computers().isEmpty() || silent.isEmpty() ? ErrorKind.USAGE : ErrorKind.REFUSED,
                 "no host has a VM of that name" + NearMiss.hint(asked.getName(), names(found))
                         + (silent.isEmpty() ? "" : "; no answer from " + Summaries.names(new TreeSet<>(silent))),
                 "drover vm discover",
                 "to register it from its files: add --hypervisor-id GUID and --memory SIZE");
     }
 
-    private static ProblemException memoryIsMissing(AddVmRequest request) {
+    private static RequestException memoryIsMissing(AddVmRequest request) {
         return refusal(
                 request,
-                ProblemKind.USAGE,
+                ErrorKind.USAGE,
                 "memory of the VM is missing, and no host knows it",
                 "add --memory SIZE, such as 4GiB");
     }
@@ -162,7 +162,7 @@ final class VmAdoption {
         if (isRole && asked.getCare() != Care.CARE_WATCHED) {
             throw refusal(
                     request,
-                    ProblemKind.REFUSED,
+                    ErrorKind.REFUSED,
                     vm.getObstacle() + ", and a VM can have only one manager",
                     "to show it in the status: add --care watched",
                     "to take it out of that cluster while it runs: add --take-over");
@@ -187,8 +187,8 @@ final class VmAdoption {
                 });
     }
 
-    static ProblemException refusal(AddVmRequestOrBuilder request, ProblemKind kind, String why, String... remedies) {
-        return new ProblemException(
-                Problem.of(kind, "VM '" + request.getSpec().getName() + "' is not added", why, remedies));
+    static RequestException refusal(AddVmRequestOrBuilder request, ErrorKind kind, String why, String... remedies) {
+        return new RequestException(
+                RequestError.of(kind, "VM '" + request.getSpec().getName() + "' is not added", why, remedies));
     }
 }

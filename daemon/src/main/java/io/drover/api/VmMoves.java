@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.api.ClusterAccess.Submitted;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.MigrateVmRequest;
@@ -31,7 +31,7 @@ final class VmMoves {
         this.cluster = cluster;
     }
 
-    /** Plans or starts a move. An invalid request fails the stage with a {@link ProblemException}. */
+    /** Plans or starts a move. An invalid request fails the stage with a {@link RequestException}. */
     CompletionStage<MigrateVmResponse> migrate(MigrateVmRequest typed) {
         // Plans and the hosts' reports use the cluster's spelling of the name.
         return cluster.vm(typed.getVm())
@@ -86,8 +86,8 @@ final class VmMoves {
     private CompletionStage<MigrateVmResponse> unplanned(MigrateVmRequest request, Throwable failure) {
         Throwable cause =
                 failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
-        return cause instanceof ProblemException refused
-                        && refused.problem().kind() == ProblemKind.REFUSED
+        return cause instanceof RequestException refused
+                        && refused.problem().kind() == ErrorKind.REFUSED
                         && isPermitted(request)
                 ? otherwise(request, refused.problem().why())
                 : CompletableFuture.failedFuture(cause);
@@ -140,9 +140,9 @@ final class VmMoves {
                 .findFirst();
     }
 
-    private static ProblemException refused(String vm, List<Objection> objections) {
-        return new ProblemException(Problem.of(
-                ProblemKind.REFUSED,
+    private static RequestException refused(String vm, List<Objection> objections) {
+        return new RequestException(RequestError.of(
+                ErrorKind.REFUSED,
                 "VM '" + vm + "' is not migrated",
                 "it would not move live: "
                         + String.join(

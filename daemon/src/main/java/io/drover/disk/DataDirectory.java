@@ -1,11 +1,11 @@
 package io.drover.disk;
 
 import io.drover.config.AgentConfig;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.node.Folder;
@@ -43,7 +43,7 @@ public final class DataDirectory implements AutoCloseable {
     /**
      * Creates the folder if needed and locks it.
      *
-     * @throws ProblemException if it is not writable, is locked by another agent, or is a copy of a folder that another
+     * @throws RequestException if it is not writable, is locked by another agent, or is a copy of a folder that another
      *     agent on this host has locked
      */
     public static DataDirectory open(AgentConfig config) {
@@ -51,8 +51,8 @@ public final class DataDirectory implements AutoCloseable {
         try {
             Files.createDirectories(path);
             FileChannel channel = hold(path)
-                    .orElseThrow(() -> new ProblemException(Problem.of(
-                            ProblemKind.FAILED,
+                    .orElseThrow(() -> new RequestException(RequestError.of(
+                            ErrorKind.FAILED,
                             NOT_STARTED,
                             "another agent holds the data directory " + path,
                             "stop the other agent, or give this one a dataDirectory of its own")));
@@ -63,8 +63,8 @@ public final class DataDirectory implements AutoCloseable {
                 throw e;
             }
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     NOT_STARTED,
                     "its data directory " + path + " cannot be written: " + why(e),
                     "make the folder writable for the agent's account, or set another dataDirectory"));
@@ -108,8 +108,8 @@ public final class DataDirectory implements AutoCloseable {
             return;
         }
         FileChannel held = hold(original)
-                .orElseThrow(() -> new ProblemException(Problem.of(
-                        ProblemKind.USAGE,
+                .orElseThrow(() -> new RequestException(RequestError.of(
+                        ErrorKind.USAGE,
                         NOT_STARTED,
                         "its data directory " + path + " is a copy of " + original + ", and the agent of node "
                                 + found.node() + " runs with that one",

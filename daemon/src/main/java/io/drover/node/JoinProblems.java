@@ -1,28 +1,28 @@
 package io.drover.node;
 
 import io.drover.coordination.Candidate;
+import io.drover.model.ErrorKind;
 import io.drover.model.Limits;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 
 /** Explains why a node cannot join and what to do about it. */
 final class JoinProblems {
     private JoinProblems() {}
 
-    static Problem of(Identity self, Candidate.Entry.Refused refused) {
+    static RequestError of(Identity self, Candidate.Entry.Refused refused) {
         String what = "this host does not join the cluster as " + self.id();
         String place = refused.grpcAddress().isEmpty() ? "" : " at " + refused.grpcAddress();
         return switch (refused.why()) {
             case OTHER_IS_ALIVE ->
-                Problem.of(
-                        ProblemKind.REFUSED,
+                RequestError.of(
+                        ErrorKind.REFUSED,
                         what,
                         "another agent of that name is alive" + place,
                         "give this host a name of its own: 'node' in its configuration",
                         "stop the agent" + place + " first, if this host is to take its place");
             case OTHER_MAY_BE_ALIVE ->
-                Problem.of(
-                        ProblemKind.REFUSED,
+                RequestError.of(
+                        ErrorKind.REFUSED,
                         what,
                         "another host had that name last" + place + ", and it is not sure yet that it runs no VMs",
                         "wait: the cluster looks for the proof by itself ('drover node show " + self.id() + "')",
@@ -32,15 +32,15 @@ final class JoinProblems {
                                 + self.folder().file() + " and start this agent again, if that host is off for good and"
                                 + " no node is left to coordinate");
             case CLUSTER_IS_FULL ->
-                Problem.of(
-                        ProblemKind.REFUSED,
+                RequestError.of(
+                        ErrorKind.REFUSED,
                         what,
                         "the cluster has reached its limit of " + Limits.NODES + " nodes",
                         "remove a node that is gone with 'drover node remove'",
                         "join another cluster");
             case REMOVED ->
-                Problem.of(
-                        ProblemKind.REFUSED,
+                RequestError.of(
+                        ErrorKind.REFUSED,
                         what,
                         "there is no such node in its cluster, and the configuration says "
                                 + self.folder().configured().orElse("otherwise"),
@@ -49,7 +49,7 @@ final class JoinProblems {
     }
 
     /** Formats the problem as one log line. */
-    static String line(Problem problem) {
+    static String line(RequestError problem) {
         return "does not join: " + problem.why() + "; to do: " + String.join("; or: ", problem.remedies());
     }
 }

@@ -4,11 +4,11 @@ import io.drover.coordination.Candidate;
 import io.drover.coordination.Membership;
 import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeRecord;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.node.port.Failures;
@@ -104,8 +104,8 @@ final class Joining {
     /** Ends an agent that is too old for the cluster. It would misread records that it shares with the others. */
     void requireLevel(int level) {
         if (level > FeatureLevel.NEWEST) {
-            ending.refused(Problem.of(
-                    ProblemKind.REFUSED,
+            ending.refused(RequestError.of(
+                    ErrorKind.REFUSED,
                     "this version of Drover is too old for the cluster",
                     "the cluster has feature level " + level + ", and this version knows up to " + FeatureLevel.NEWEST,
                     "install the version that the other nodes run"));
@@ -132,7 +132,7 @@ final class Joining {
 
     /** Never evicts the other agent. Any guests on this host keep running while their lease is renewed. */
     private void refused(Candidate.Entry.Refused found) {
-        Problem problem = JoinProblems.of(self, found);
+        RequestError problem = JoinProblems.of(self, found);
         if (!refusal.equals(Optional.of(found.why()))) {
             refusal = Optional.of(found.why());
             refusedSince = loop.instant();

@@ -25,11 +25,11 @@ import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.metrics.DroverMetrics;
 import io.drover.metrics.MeasuredDevice;
 import io.drover.metrics.NodeMeter;
+import io.drover.model.ErrorKind;
 import io.drover.model.ProbeStatus;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
@@ -98,7 +98,7 @@ final class Agent implements AutoCloseable {
      * Starts an agent. Setup mistakes (ports, folders, the hypervisor) are detected here, before the cluster sees the
      * node.
      *
-     * @throws ProblemException if it cannot start; nothing is left running
+     * @throws RequestException if it cannot start; nothing is left running
      */
     static Agent start(AgentConfig config, Path configFile) {
         Agent agent = new Agent();
@@ -270,14 +270,14 @@ final class Agent implements AutoCloseable {
                 return HypervHypervisor.of(hyperv);
             }
         } catch (HypervisorException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "its hypervisor cannot be used: " + e.getMessage(),
                     e.remedy()));
         } catch (IllegalArgumentException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "the agent does not start",
                     "its hypervisor cannot be used: " + e.getMessage(),
                     "correct the hypervisor section of the configuration"));
@@ -338,8 +338,8 @@ final class Agent implements AutoCloseable {
         try {
             supervisor.start();
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     what + " cannot be started: " + e.getMessage(),
                     "look at " + folder));
@@ -355,21 +355,21 @@ final class Agent implements AutoCloseable {
         }
 
         @Override
-        public void refused(Problem problem) {
-            ended.completeExceptionally(new ProblemException(problem));
+        public void refused(RequestError problem) {
+            ended.completeExceptionally(new RequestException(problem));
         }
     }
 
     /**
      * Waits for the agent to end. Returns 0 if it was closed, or another exit code if it cannot continue.
      *
-     * @throws ProblemException if it may not join until an operator intervenes
+     * @throws RequestException if it may not join until an operator intervenes
      */
     int await() throws InterruptedException {
         try {
             return ended.get();
         } catch (ExecutionException e) {
-            if (e.getCause() instanceof ProblemException refused) {
+            if (e.getCause() instanceof RequestException refused) {
                 throw refused;
             }
             throw new AssertionError("nothing else fails", e);

@@ -18,14 +18,14 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ErrorKind;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.StepPage;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -177,9 +177,9 @@ final class AgentAccess implements ClusterAccess {
                 .orElseGet(() -> CompletableFuture.failedFuture(notHere())));
     }
 
-    private static ProblemException notHere() {
-        return new ProblemException(Problem.of(
-                ProblemKind.NO_COORDINATOR,
+    private static RequestException notHere() {
+        return new RequestException(RequestError.of(
+                ErrorKind.NO_COORDINATOR,
                 "the cluster cannot take requests now",
                 "this node does not coordinate",
                 "try again in a few seconds",
@@ -295,7 +295,7 @@ final class AgentAccess implements ClusterAccess {
     public CompletionStage<ExplainVmResponse> explain(String name) {
         return here(view -> named(view, name)
                 .map(vm -> StatusResponses.explanation(vm, view))
-                .orElseThrow(() -> new ProblemException(References.noSuchVm(view, name))));
+                .orElseThrow(() -> new RequestException(References.noSuchVm(view, name))));
     }
 
     private static Optional<VmRecord> named(ClusterView view, String name) {

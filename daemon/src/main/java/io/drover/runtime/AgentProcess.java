@@ -11,7 +11,7 @@ import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.disk.DataDirectory;
 import io.drover.disk.FolderIdentity;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.process.LogSetup;
 import io.drover.tls.NodeTls;
@@ -90,7 +90,7 @@ public final class AgentProcess {
             int code;
             try {
                 code = agent.await();
-            } catch (ProblemException e) {
+            } catch (RequestException e) {
                 agent.close();
                 throw e;
             }
@@ -100,7 +100,7 @@ public final class AgentProcess {
             }
             stopped.await();
             return STOPPED;
-        } catch (ConfigException | ProblemException e) {
+        } catch (ConfigException | RequestException e) {
             LogSetup.flush();
             return notStarted(e);
         } catch (InterruptedException e) {
@@ -210,7 +210,7 @@ public final class AgentProcess {
     }
 
     private static int notStarted(RuntimeException failure) {
-        if (failure instanceof ProblemException known) {
+        if (failure instanceof RequestException known) {
             // Use the same error format as every other command.
             System.err.println("drover: " + known.problem().what());
             System.err.println("  why:   " + known.problem().why());

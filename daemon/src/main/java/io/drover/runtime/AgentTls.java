@@ -13,13 +13,13 @@ import io.drover.config.AgentConfig;
 import io.drover.config.TlsConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.hyperv.DomainControllers;
+import io.drover.model.ErrorKind;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.runtime.ensemble.StoredEnsemble;
@@ -63,7 +63,7 @@ final class AgentTls implements AutoCloseable {
     /**
      * Loads the keys, after issuing those that are due.
      *
-     * @throws ProblemException if they are unusable
+     * @throws RequestException if they are unusable
      */
     AgentTls(AgentConfig config, TlsConfig settings, InstantSource wallClock, Reasons reasons) {
         this.clock = wallClock;
@@ -74,8 +74,8 @@ final class AgentTls implements AutoCloseable {
                     hosts(config),
                     this::now);
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "the agent does not start",
                     "its keys cannot be used: " + e.getMessage(),
                     "put the cluster's authority.pem, or ca.pem and node.pem of your own PKI, into "

@@ -7,9 +7,9 @@ import io.drover.api.access.Authorization;
 import io.drover.api.access.CallLimits;
 import io.drover.config.HostPort;
 import io.drover.config.OwnName;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.tls.NodeTls;
 import io.drover.transport.AgentCredentials;
 import io.drover.transport.Channels;
@@ -36,7 +36,7 @@ final class GrpcPort {
     /**
      * Serves the given services, health checks and reflection until the result is closed.
      *
-     * @throws ProblemException if the address cannot be bound
+     * @throws RequestException if the address cannot be bound
      */
     static AutoCloseable open(HostPort address, Optional<NodeTls> tls, List<BindableService> services) {
         HealthStatusManager health = new HealthStatusManager();
@@ -61,8 +61,8 @@ final class GrpcPort {
         try {
             server.start();
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "it cannot listen on " + address + ": " + why(e),
                     "stop whatever uses the port, or set another 'grpc' in the configuration"));

@@ -8,10 +8,10 @@ import io.drover.disk.DeadlineFile;
 import io.drover.disk.GuardMemory;
 import io.drover.disk.NodeDisk;
 import io.drover.metrics.LeaseMetrics;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.node.LeaseParts;
@@ -52,15 +52,15 @@ final class LeaseWiring {
     /**
      * Prepares the folder that the agent shares with its guard.
      *
-     * @throws ProblemException if the data directory cannot be used
+     * @throws RequestException if the data directory cannot be used
      */
     static GuardMemory guardMemory(AgentConfig config) {
         Path folder = GuardProcess.folder(config.dataDirectory());
         try {
             return GuardMemory.prepare(folder);
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "it cannot use " + folder + ": " + e,
                     "repair the disk"));
@@ -70,7 +70,7 @@ final class LeaseWiring {
     /**
      * Opens the components and starts renewing.
      *
-     * @throws ProblemException if the data directory cannot be used
+     * @throws RequestException if the data directory cannot be used
      */
     static LeaseParts open(
             AgentConfig config,
@@ -115,8 +115,8 @@ final class LeaseWiring {
             return new LeaseParts(localVoter, access, keeper, disk);
         } catch (IOException | CompletionException e) {
             Throwable cause = Failures.cause(e);
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "its voter state cannot be read or written in " + data + ": " + cause.getMessage(),
                     "repair the disk; a voter that has lost its state has to be removed and added again"));
@@ -152,7 +152,7 @@ final class LeaseWiring {
                     closing.add("lease port", GrpcPort.open(address, tls, List.of(server)));
                 }
                 further.add(address.toString());
-            } catch (ProblemException e) {
+            } catch (RequestException e) {
                 log.tell(Reason.of(
                         Severity.WARNING,
                         Topic.NODE,

@@ -16,8 +16,8 @@ import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.NodeId;
-import io.drover.model.ProblemException;
 import io.drover.model.Reason;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
@@ -144,7 +144,7 @@ record Notifications(
             GetStatusResponse status = StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request);
             return Optional.of(Stream.concat(status.getProblemsList().stream(), status.getNewsList().stream())
                     .toList());
-        } catch (ProblemException | CompletionException | RejectedExecutionException e) {
+        } catch (RequestException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();
         }
     }

@@ -3,11 +3,11 @@ package io.drover.runtime;
 import io.drover.api.StatusResponses;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ErrorKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.StepState;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.proto.v1.MoveProgressOfVm;
@@ -22,7 +22,7 @@ final class OperationFollower {
     private final OperationId id;
     private final Consumer<WatchOperationResponse> listener;
     private final Consumer<Optional<Throwable>> end;
-    private final ProblemException unseated;
+    private final RequestException unseated;
     private final Runnable onChange = this::look;
     private @Nullable WatchOperationResponse last;
     private boolean ended;
@@ -32,7 +32,7 @@ final class OperationFollower {
             OperationId id,
             Consumer<WatchOperationResponse> listener,
             Consumer<Optional<Throwable>> end,
-            ProblemException unseated) {
+            RequestException unseated) {
         this.seat = seat;
         this.id = id;
         this.listener = listener;
@@ -61,8 +61,8 @@ final class OperationFollower {
         }
         Operation operation = view.get().operations().get(id);
         if (operation == null) {
-            finish(Optional.of(new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            finish(Optional.of(new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "there is no operation '" + id + "'",
                     "it never existed, or it ended too long ago",
                     "drover op list"))));

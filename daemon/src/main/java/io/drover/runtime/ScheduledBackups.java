@@ -3,8 +3,8 @@ package io.drover.runtime;
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.backup.BackupFile;
 import io.drover.api.backup.BackupFolder;
-import io.drover.model.ProblemException;
 import io.drover.model.Reason;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.proto.v1.Backup;
@@ -55,7 +55,7 @@ record ScheduledBackups(
                                 GetConfigRequest.getDefaultInstance()));
                 new BackupFolder(dataDirectory.resolve("backups")).add(backup, clock.instant());
             }
-        } catch (IOException | ProblemException | CompletionException e) {
+        } catch (IOException | RequestException | CompletionException e) {
             reasons.tell(Reason.of(Severity.WARNING, Topic.OPERATION, Reason.CLUSTER, "is not backed up: " + e));
         }
     }

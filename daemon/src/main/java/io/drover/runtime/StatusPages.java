@@ -12,8 +12,8 @@ import io.drover.config.OwnName;
 import io.drover.coordination.codec.Enums;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -163,8 +163,8 @@ final class StatusPages implements Pages {
             return answer.orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS).join();
         } catch (CompletionException e) {
             throw ProblemTrailer.of(e)
-                    .<RuntimeException>map(told -> new ProblemException(
-                            Problem.of(Enums.PROBLEM_KIND.fromProto(told.getKind()), told.getWhat(), told.getWhy())))
+                    .<RuntimeException>map(told -> new RequestException(RequestError.of(
+                            Enums.PROBLEM_KIND.fromProto(told.getKind()), told.getWhat(), told.getWhy())))
                     .orElse(e);
         }
     }

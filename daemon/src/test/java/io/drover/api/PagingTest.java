@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Timestamp;
 import io.drover.DamagedText;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;
@@ -70,7 +70,7 @@ class PagingTest {
     @Test
     void aDamagedTokenIsRefusedOrContinuesSomewhereInTheList() {
         GetStatusResponse whole = status(0, 5);
-        DamagedText.passesOrIsRefused(new Paging(3, "").of(whole).getNextPageToken(), ProblemException.class, token -> {
+        DamagedText.passesOrIsRefused(new Paging(3, "").of(whole).getNextPageToken(), RequestException.class, token -> {
             var rest = new Paging(10, token).of(whole).getVmsList();
             assertThat(rest).isEqualTo(whole.getVmsList().subList(5 - rest.size(), 5));
         });

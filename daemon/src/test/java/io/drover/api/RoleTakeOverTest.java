@@ -7,10 +7,10 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.VmId;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
@@ -106,7 +106,7 @@ class RoleTakeOverTest {
         steps.add("rule");
         if (refused.equals("rule")) {
             return CompletableFuture.failedStage(
-                    new ProblemException(Problem.of(ProblemKind.FAILED, "not stored", "no quorum")));
+                    new RequestException(RequestError.of(ErrorKind.FAILED, "not stored", "no quorum")));
         }
         settings = request.change().apply(settings);
         return CompletableFuture.completedStage(new ClusterAccess.Submitted(Optional.empty(), Plan.EMPTY, List.of()));
@@ -156,10 +156,10 @@ class RoleTakeOverTest {
                 .join();
     }
 
-    private Problem failure() {
+    private RequestError failure() {
         Throwable thrown = catchThrowable(() -> takeOver(false));
-        assertThat(thrown).hasCauseInstanceOf(ProblemException.class);
-        return ((ProblemException) thrown.getCause()).problem();
+        assertThat(thrown).hasCauseInstanceOf(RequestException.class);
+        return ((RequestException) thrown.getCause()).problem();
     }
 
     @Test

@@ -11,13 +11,13 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.Care;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.Need;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Tie;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
@@ -160,11 +160,11 @@ class VmAdoptionTest {
         return adoption.add(request.build()).toCompletableFuture().join();
     }
 
-    private Problem refused(AddVmRequest.Builder request) {
+    private RequestError refused(AddVmRequest.Builder request) {
         Throwable failure = catchThrowable(() -> add(request));
         assertThat(submitted).isEmpty();
-        assertThat(failure).hasCauseInstanceOf(ProblemException.class);
-        return ((ProblemException) failure.getCause()).problem();
+        assertThat(failure).hasCauseInstanceOf(RequestException.class);
+        return ((RequestException) failure.getCause()).problem();
     }
 
     private Request.AddVm last() {
@@ -213,9 +213,9 @@ class VmAdoptionTest {
     void aNameThatNoHostHasIsRefusedWithItsNearMiss() {
         has(vm("sql1"));
 
-        Problem problem = refused(sized("sq1", GIB));
+        RequestError problem = refused(sized("sq1", GIB));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.why()).startsWith("no host has a VM of that name").contains("sql1");
     }
 

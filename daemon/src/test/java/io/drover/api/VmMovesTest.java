@@ -6,11 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.model.ErrorKind;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.VmId;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MigrateVmResponse;
@@ -67,8 +67,8 @@ class VmMovesTest {
     private CompletionStage<Submitted> submit(Request.MigrateVm request) {
         submitted.add(request);
         if (isLiveRefused && request.kind() == MoveKind.LIVE) {
-            return CompletableFuture.failedFuture(new ProblemException(
-                    Problem.of(ProblemKind.REFUSED, "VM 'web' is not migrated", "it cannot move live", "")));
+            return CompletableFuture.failedFuture(new RequestException(
+                    RequestError.of(ErrorKind.REFUSED, "VM 'web' is not migrated", "it cannot move live", "")));
         }
         Plan.Move move = new Plan.Move(
                 request.vm(),
@@ -154,8 +154,8 @@ class VmMovesTest {
         assertThatThrownBy(() -> migrate(automatic()))
                 .isInstanceOf(CompletionException.class)
                 .cause()
-                .isInstanceOfSatisfying(ProblemException.class, refusal -> {
-                    assertThat(refusal.problem().kind()).isEqualTo(ProblemKind.REFUSED);
+                .isInstanceOfSatisfying(RequestException.class, refusal -> {
+                    assertThat(refusal.problem().kind()).isEqualTo(ErrorKind.REFUSED);
                     assertThat(refusal.problem().why()).contains("the processor lacks features");
                     assertThat(refusal.problem().remedies()).contains("choose another host");
                 });

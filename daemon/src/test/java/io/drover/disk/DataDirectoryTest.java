@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
 import io.drover.model.NodeId;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.node.Folder;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ class DataDirectoryTest {
             copy(held.path(), second);
 
             assertThatThrownBy(() -> DataDirectory.open(copied))
-                    .isInstanceOf(ProblemException.class)
+                    .isInstanceOf(RequestException.class)
                     .hasMessageContaining("is a copy of " + first.toRealPath());
         }
     }

@@ -11,7 +11,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.Problem;
+import io.drover.model.RequestError;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -32,7 +32,7 @@ class JoiningTest {
     private final MemoryRecords records = new MemoryRecords();
     private final EmptyHost host = new EmptyHost(1L << 30);
     private final List<NodeRecord> joined = new ArrayList<>();
-    private final List<Problem> refused = new ArrayList<>();
+    private final List<RequestError> refused = new ArrayList<>();
     private Optional<Candidate.Refusal> answer = Optional.empty();
     private String otherFolder = "folder-1";
     private boolean isKeptOut;
@@ -62,7 +62,7 @@ class JoiningTest {
                 }
 
                 @Override
-                public void refused(Problem problem) {
+                public void refused(RequestError problem) {
                     refused.add(problem);
                 }
             });

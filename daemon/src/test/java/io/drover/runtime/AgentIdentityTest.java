@@ -10,7 +10,7 @@ import io.drover.coordination.zookeeper.SharedEnsemble;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,7 +120,7 @@ class AgentIdentityTest {
                 .failsWithin(LIMIT)
                 .withThrowableThat()
                 .havingRootCause()
-                .isInstanceOf(ProblemException.class)
+                .isInstanceOf(RequestException.class)
                 .withMessageContaining("another agent of that name is alive at 127.0.0.1");
         assertThat(record("w1").orElseThrow().incarnation()).isEqualTo(1);
     }

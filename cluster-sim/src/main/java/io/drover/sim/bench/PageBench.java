@@ -5,9 +5,9 @@ import io.drover.api.http.PageServer;
 import io.drover.api.http.Pages;
 import io.drover.api.http.Query;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.sim.lab.Waits;
 import io.drover.sim.shell.LargeCluster;
@@ -127,9 +127,9 @@ final class PageBench extends Bench {
             return alive();
         }
 
-        private static ProblemException absent() {
-            return new ProblemException(
-                    Problem.of(ProblemKind.USAGE, "this is not served", "the benchmark has only a status"));
+        private static RequestException absent() {
+            return new RequestException(
+                    RequestError.of(ErrorKind.USAGE, "this is not served", "the benchmark has only a status"));
         }
     }
 }

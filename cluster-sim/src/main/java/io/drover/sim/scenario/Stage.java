@@ -3,7 +3,7 @@ package io.drover.sim.scenario;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
@@ -274,7 +274,7 @@ public final class Stage {
                 .build();
         try {
             cluster.console().submit(OperatorCall.of(command, context).decoded(), answered);
-        } catch (ProblemException e) {
+        } catch (RequestException e) {
             answered.accept(e.problem().what() + ": " + e.problem().why());
         }
     }

@@ -2,9 +2,9 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestException;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.world.Machine;
 import java.util.Optional;
@@ -68,8 +68,8 @@ public final class OperatorConsole {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) {
                 answer.accept("");
-            } else if (cause instanceof ProblemException refused
-                    && refused.problem().kind() != ProblemKind.NO_COORDINATOR) {
+            } else if (cause instanceof RequestException refused
+                    && refused.problem().kind() != ErrorKind.NO_COORDINATOR) {
                 answer.accept(
                         refused.problem().what() + ": " + refused.problem().why());
             } else {

@@ -1,11 +1,11 @@
 package io.drover.api.access;
 
 import io.drover.api.ProblemTrailer;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
@@ -199,8 +199,8 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
                     .filter(line -> line.name().equalsIgnoreCase(request.getName()))
                     .toList();
             if (lines.isEmpty()) {
-                throw new ProblemException(Problem.of(
-                        ProblemKind.USAGE,
+                throw new RequestException(RequestError.of(
+                        ErrorKind.USAGE,
                         "nobody is logged out",
                         "'" + request.getName() + "' is not logged in",
                         "drover page logins"));
@@ -263,8 +263,8 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
 
     private void requireAuthority() {
         if (!certificates.hasAuthority()) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     "this cluster issues no certificates",
                     "they come from your own PKI",
                     "have your PKI issue one for CN=NAME,OU=ROLE,O="
@@ -304,7 +304,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
             out.onCompleted();
         } catch (IllegalArgumentException e) {
             out.onError(ProblemTrailer.toStatus(
-                    Problem.of(ProblemKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()))));
+                    RequestError.of(ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()))));
         } catch (Exception e) {
             out.onError(ProblemTrailer.toStatus(e));
         }

@@ -2,9 +2,9 @@ package io.drover.api.access;
 
 import io.drover.config.HostPort;
 import io.drover.config.PageConfig.Domain;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.text.Printable;
 import io.drover.tls.AccessRole;
 import io.drover.tls.ServerTrust;
@@ -70,7 +70,7 @@ public final class Directory {
     /**
      * Returns the person, with the highest role that their groups have.
      *
-     * @throws ProblemException if they may not log in, or no controller answers
+     * @throws RequestException if they may not log in, or no controller answers
      */
     Person identify(String user, String password) {
         // LDAP takes an empty password for an anonymous login, which succeeds.
@@ -98,8 +98,8 @@ public final class Directory {
                 "no domain controller of {} can be asked: {}",
                 domain.name(),
                 failures.isEmpty() ? "DNS lists none" : String.join("; ", failures));
-        throw new ProblemException(Problem.of(
-                ProblemKind.UNREACHABLE,
+        throw new RequestException(RequestError.of(
+                ErrorKind.UNREACHABLE,
                 NO_LOGIN,
                 "no domain controller can be asked; the agent's log says why",
                 "get a link from 'drover page' on a host"));
@@ -193,11 +193,11 @@ public final class Directory {
         return names;
     }
 
-    private static ProblemException wrong() {
+    private static RequestException wrong() {
         return refused("the name or the password is wrong, or the account is locked");
     }
 
-    private static ProblemException refused(String why, String... remedies) {
-        return new ProblemException(Problem.of(ProblemKind.REFUSED, NO_LOGIN, why, remedies));
+    private static RequestException refused(String why, String... remedies) {
+        return new RequestException(RequestError.of(ErrorKind.REFUSED, NO_LOGIN, why, remedies));
     }
 }

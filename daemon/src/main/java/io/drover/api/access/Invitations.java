@@ -2,10 +2,10 @@ package io.drover.api.access;
 
 import io.drover.config.HostPort;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateJoinTokenRequest;
@@ -98,8 +98,8 @@ public final class Invitations {
                 .map(Map.Entry::getKey)
                 .toList();
         if (found.size() != 1) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     "no token is created",
                     "'" + host + "' has " + found.size() + " ZooKeeper servers (expected: one)",
                     "name one of "
@@ -117,8 +117,8 @@ public final class Invitations {
         Invitation invitation = open.values().stream()
                 .filter(each -> MessageDigest.isEqual(secret, each.secret.getBytes(StandardCharsets.UTF_8)))
                 .findAny()
-                .orElseThrow(() -> new ProblemException(Problem.of(
-                        ProblemKind.REFUSED,
+                .orElseThrow(() -> new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
                         "the token is not valid",
                         "it was used, it is over an hour old, or its agent has restarted",
                         "create another on a node of the cluster: drover node token NAME")));

@@ -1,8 +1,8 @@
 package io.drover.api.access;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateLoginLinkRequest;
 import io.drover.proto.v1.CreateLoginLinkResponse;
@@ -27,7 +27,7 @@ public record LoginLinks(Logins logins, String address, boolean isClosed) {
      * Creates a link, and tells the audit of it.
      *
      * @throws IllegalArgumentException if the request is not valid
-     * @throws ProblemException if the caller may not have that link
+     * @throws RequestException if the caller may not have that link
      */
     CreateLoginLinkResponse create(CreateLoginLinkRequest request, CertificateSubject caller, Consumer<String> audit) {
         Person person = person(request, caller);
@@ -55,8 +55,8 @@ public record LoginLinks(Logins logins, String address, boolean isClosed) {
                 request.getName().isEmpty() ? caller.name() : request.getName(),
                 request.getRole().isEmpty() ? most.toString() : request.getRole());
         if (!most.includes(person.role()) || (!isAdministrator && !person.name().equals(caller.name()))) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     "no link is created",
                     caller.name() + " has the role " + caller.role()
                             + ", and gets links only in that name and up to that role",

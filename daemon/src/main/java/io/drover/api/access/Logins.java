@@ -1,9 +1,9 @@
 package io.drover.api.access;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.text.DurationText;
@@ -83,12 +83,12 @@ public final class Logins {
         return clock.instant();
     }
 
-    /** Returns the secret of a new link. Throws {@link ProblemException} if too many wait already. */
+    /** Returns the secret of a new link. Throws {@link RequestException} if too many wait already. */
     synchronized String link(Person person, Instant expires) {
         links.values().removeIf(link -> !link.expires.isAfter(now()));
         if (links.size() >= LINKS_MAX) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     "no link is created",
                     LINKS_MAX + " links wait to be opened",
                     "try again later"));
@@ -102,12 +102,12 @@ public final class Logins {
      * Uses up a link, and returns the secret of the new login.
      *
      * @param address where the browser is
-     * @throws ProblemException if the link is not valid
+     * @throws RequestException if the link is not valid
      */
     public String byLink(String secret, String address) throws IOException {
         Person person = take(secret)
-                .orElseThrow(() -> new ProblemException(Problem.of(
-                        ProblemKind.REFUSED,
+                .orElseThrow(() -> new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
                         NO_LOGIN,
                         "the link was used already, has expired, or is incomplete",
                         "get another from 'drover page' on a host")));
@@ -122,14 +122,14 @@ public final class Logins {
 
     /** Like {@link #byLink}, for an account of the directory. Blocks on its controllers. */
     public String byPassword(String user, String password, String address) throws IOException {
-        Directory asked = directory.orElseThrow(() -> new ProblemException(Problem.of(
-                ProblemKind.REFUSED,
+        Directory asked = directory.orElseThrow(() -> new RequestException(RequestError.of(
+                ErrorKind.REFUSED,
                 NO_LOGIN,
                 "this host knows no directory",
                 "get a link from 'drover page' on a host")));
         try {
             return begin(asked.identify(user, password), "from " + address);
-        } catch (ProblemException e) {
+        } catch (RequestException e) {
             // Strangers must not fill the events. The name is left out, because people type passwords in its place.
             LOG.info("a login from {} fails: {}", address, e.problem().why());
             throw e;
@@ -144,8 +144,8 @@ public final class Logins {
                         && line.expires().isAfter(now()))
                 .count();
         if (own >= OF_ONE_PERSON_MAX || lines.size() >= CertificateLedger.LINES_MAX) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     NO_LOGIN,
                     "there have been too many logins in the last " + DurationText.format(lifetime),
                     "try again later; programs use a certificate instead"));

@@ -1,8 +1,8 @@
 package io.drover.api.access;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateLedger.Line;
@@ -25,7 +25,7 @@ final class Revocations {
      *
      * @param wanted a holder's name, or a serial number in any case, with or without colons
      * @param isRunning whether the node of this name is running
-     * @throws ProblemException unless forced, if nothing matches or a running node would be shut out
+     * @throws RequestException unless forced, if nothing matches or a running node would be shut out
      */
     static List<Line> of(CertificateLedger ledger, String wanted, boolean isForced, Predicate<String> isRunning) {
         String serial = wanted.toLowerCase(Locale.ROOT).replace(":", "").replaceFirst("^0+", "");
@@ -36,8 +36,8 @@ final class Revocations {
         if (found.isEmpty() && isForced && serial.matches("[0-9a-f]{1,40}")) {
             return List.of(new Line(serial, true, NEVER, "unknown", "unknown"));
         } else if (found.isEmpty()) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.USAGE,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
                     NOT_REVOKED,
                     "no certificate has the name or serial number '" + wanted + "'",
                     "drover certs list",
@@ -46,8 +46,8 @@ final class Revocations {
         List<Line> valid = found.stream().filter(line -> !line.isRevoked()).toList();
         for (Line line : valid) {
             if (!isForced && isLatestOfNode(line, ledger) && isRunning.test(line.name())) {
-                throw new ProblemException(Problem.of(
-                        ProblemKind.REFUSED,
+                throw new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
                         NOT_REVOKED,
                         "node " + line.name() + " uses certificate " + line.serial()
                                 + ", and would lose its lease and its VMs",

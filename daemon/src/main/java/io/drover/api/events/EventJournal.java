@@ -1,11 +1,11 @@
 package io.drover.api.events;
 
+import io.drover.model.ErrorKind;
 import io.drover.model.Event;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -146,13 +146,13 @@ public final class EventJournal implements AutoCloseable {
      * @param backlog how many recent events to replay first; at least 0
      * @param available called after each event on the thread that records it. It must return immediately, and may call
      *     {@link EventFollower#poll} once the follower {@linkplain EventFollower#isInMemory is in memory}
-     * @throws ProblemException if there are already {@link #FOLLOWERS_MAX} followers
+     * @throws RequestException if there are already {@link #FOLLOWERS_MAX} followers
      */
     public EventFollower follow(int backlog, Runnable available) {
         synchronized (lock) {
             if (followers.size() >= FOLLOWERS_MAX) {
-                throw new ProblemException(Problem.of(
-                        ProblemKind.REFUSED,
+                throw new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
                         "the events of node '" + origin + "' cannot be followed",
                         FOLLOWERS_MAX + " follow them already",
                         "ask another node, or end one of the others"));

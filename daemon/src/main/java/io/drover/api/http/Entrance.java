@@ -8,7 +8,7 @@ import io.drover.api.ProblemTrailer;
 import io.drover.api.access.CallRate;
 import io.drover.api.access.Logins;
 import io.drover.api.json.ProtoJson;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ProblemKind;
 import java.io.IOException;
 import java.time.Duration;
@@ -113,8 +113,8 @@ final class Entrance {
         try {
             setCookie(exchange, attempt.run(), logins.lifetime());
             return Page.json(200, "{}");
-        } catch (ProblemException e) {
-            int status = e.problem().kind() == io.drover.model.ProblemKind.REFUSED ? 403 : 503;
+        } catch (RequestException e) {
+            int status = e.problem().kind() == io.drover.model.ErrorKind.REFUSED ? 403 : 503;
             return new Page(status, Page.JSON, ProtoJson.prettyBytes(ProblemTrailer.toProto(e.problem())));
         } catch (IOException e) {
             return diskFails();

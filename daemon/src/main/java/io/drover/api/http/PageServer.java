@@ -4,9 +4,9 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
@@ -53,7 +53,7 @@ public final class PageServer implements AutoCloseable {
      *
      * @param address where to listen; port 0 picks a free port
      * @param access if present, only HTTPS is served, and only to those who have a login or a certificate
-     * @throws ProblemException if the address cannot be bound
+     * @throws RequestException if the address cannot be bound
      */
     public static PageServer start(InetSocketAddress address, Optional<PageAccess> access, Pages pages) {
         return start(address, access, pages, System::nanoTime);
@@ -66,8 +66,8 @@ public final class PageServer implements AutoCloseable {
         try {
             server = access.isPresent() ? secure(address, access.get().tls()) : HttpServer.create(address, BACKLOG);
         } catch (IOException | IllegalArgumentException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "cannot serve pages on " + address.getHostString() + ":" + address.getPort(),
                     String.valueOf(e.getMessage()),
                     "set http in the configuration file to a free port of this machine",

@@ -1,8 +1,8 @@
 package io.drover.api.http;
 
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
@@ -18,13 +18,13 @@ import java.util.Objects;
  * @param limit how many of the newest events; 0 if not given
  */
 public record Query(int pageSize, String pageToken, int limit) {
-    /** Throws {@link ProblemException} if a number is malformed. */
+    /** Throws {@link RequestException} if a number is malformed. */
     static Query of(URI uri) {
         Map<String, String> values = values(uri);
         return new Query(number(values, "pageSize"), values.getOrDefault("pageToken", ""), number(values, "limit"));
     }
 
-    /** Reads what a page wants to be sent. Throws {@link ProblemException} if a number is malformed. */
+    /** Reads what a page wants to be sent. Throws {@link RequestException} if a number is malformed. */
     static Selection selection(URI uri) {
         Map<String, String> values = values(uri);
         return new Selection(
@@ -46,8 +46,8 @@ public record Query(int pageSize, String pageToken, int limit) {
     private static int number(Map<String, String> values, String name) {
         String text = values.getOrDefault(name, "0");
         if (!text.matches("[0-9]{1,9}")) {
-            throw new ProblemException(
-                    Problem.of(ProblemKind.USAGE, name + " is not valid", "expected a number of at most nine digits"));
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE, name + " is not valid", "expected a number of at most nine digits"));
         }
         return Integer.parseInt(text);
     }

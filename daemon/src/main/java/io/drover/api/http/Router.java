@@ -4,7 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.drover.api.access.CallRate;
-import io.drover.model.ProblemException;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ProblemKind;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -129,8 +129,8 @@ final class Router implements HttpHandler {
         }
         try {
             return route.get().handler().answer(exchange, visitor);
-        } catch (ProblemException e) {
-            boolean isUsage = e.problem().kind() == io.drover.model.ProblemKind.USAGE;
+        } catch (RequestException e) {
+            boolean isUsage = e.problem().kind() == io.drover.model.ErrorKind.USAGE;
             return refusal(
                     exchange,
                     isUsage ? 400 : 503,

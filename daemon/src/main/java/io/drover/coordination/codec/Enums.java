@@ -5,6 +5,7 @@ import io.drover.model.AssignmentRole;
 import io.drover.model.Care;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -20,7 +21,6 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
-import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.RuleScope;
 import io.drover.model.Severity;
@@ -86,8 +86,8 @@ public final class Enums {
             new EnumMapping<>(HealthLevel.class, io.drover.proto.v1.HealthLevel.class);
     public static final EnumMapping<Severity, io.drover.proto.v1.Severity> SEVERITY =
             new EnumMapping<>(Severity.class, io.drover.proto.v1.Severity.class);
-    public static final EnumMapping<ProblemKind, io.drover.proto.v1.ProblemKind> PROBLEM_KIND =
-            new EnumMapping<>(ProblemKind.class, io.drover.proto.v1.ProblemKind.class);
+    public static final EnumMapping<ErrorKind, io.drover.proto.v1.ProblemKind> PROBLEM_KIND =
+            new EnumMapping<>(ErrorKind.class, io.drover.proto.v1.ProblemKind.class);
 
     public static final EnumMapping<Vitals, io.drover.proto.v1.Vitals> VITALS =
             new EnumMapping<>(Vitals.class, io.drover.proto.v1.Vitals.class);

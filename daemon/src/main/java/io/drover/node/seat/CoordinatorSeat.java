@@ -19,8 +19,8 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
-import io.drover.model.ProblemException;
 import io.drover.model.Reason;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.node.port.Log;
@@ -304,7 +304,7 @@ public final class CoordinatorSeat implements Election.Listener {
     }
 
     /**
-     * Answers a request once its changes are stored. Fails with {@link ProblemException} if it is refused or this node
+     * Answers a request once its changes are stored. Fails with {@link RequestException} if it is refused or this node
      * is not the leader.
      */
     public CompletionStage<AcceptedRequest> submit(Request request) {

@@ -7,9 +7,9 @@ import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,8 +45,8 @@ final class WaitingRequests {
     /** Queues a request, or refuses it and returns false if the queue is full. */
     boolean add(Request request, CompletableFuture<AcceptedRequest> answer, Instant now) {
         if (queue.size() + aside.size() >= LIMIT) {
-            answer.completeExceptionally(new ProblemException(Problem.of(
-                    ProblemKind.REFUSED,
+            answer.completeExceptionally(new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
                     "the request is not accepted",
                     LIMIT + " others wait",
                     "try again in a few seconds")));
@@ -80,7 +80,7 @@ final class WaitingRequests {
         return queue.isEmpty() && aside.isEmpty();
     }
 
-    void refuseAll(ProblemException why) {
+    void refuseAll(RequestException why) {
         takeUpAgain();
         List<Waiting> unanswered = List.copyOf(queue);
         queue.clear();
@@ -96,7 +96,7 @@ final class WaitingRequests {
         }
         Verdict verdict = Intake.answer(view, request);
         if (verdict instanceof Verdict.Refused refused) {
-            waiting.answer().completeExceptionally(new ProblemException(refused.problem()));
+            waiting.answer().completeExceptionally(new RequestException(refused.problem()));
         } else if (verdict instanceof Verdict.Planned planned) {
             waiting.answer().complete(new AcceptedRequest(Optional.empty(), planned.plan(), planned.effects()));
         } else if (verdict instanceof Verdict.Accepted accepted) {
@@ -108,9 +108,9 @@ final class WaitingRequests {
         return Optional.empty();
     }
 
-    static ProblemException noCoordinator(String why) {
-        return new ProblemException(Problem.of(
-                ProblemKind.NO_COORDINATOR,
+    static RequestException noCoordinator(String why) {
+        return new RequestException(RequestError.of(
+                ErrorKind.NO_COORDINATOR,
                 "the cluster cannot take requests now",
                 why,
                 "try again in a few seconds",
@@ -124,8 +124,8 @@ final class WaitingRequests {
             tryAgain(waiting);
         } else if (outcome instanceof CommitOutcome.TooLarge tooLarge) {
             waiting.answer()
-                    .completeExceptionally(new ProblemException(Problem.of(
-                            ProblemKind.USAGE,
+                    .completeExceptionally(new RequestException(RequestError.of(
+                            ErrorKind.USAGE,
                             "the request is refused",
                             tooLarge.text(),
                             "split the request into smaller ones")));

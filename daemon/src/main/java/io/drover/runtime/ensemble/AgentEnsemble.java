@@ -11,12 +11,12 @@ import io.drover.coordination.zookeeper.ServerList;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerDuty;
 import io.drover.engine.ensemble.ServerHealth;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.proto.v1.ForceEnsembleResponse;
@@ -59,7 +59,7 @@ public final class AgentEnsemble implements AutoCloseable {
      * Points the connection at the known members, and starts the node's server if it is one of them.
      *
      * @param membership takes the size of the ensemble while the server is a member, and 0 otherwise
-     * @throws ProblemException if the server's files cannot be used
+     * @throws RequestException if the server's files cannot be used
      */
     public AgentEnsemble(
             AgentConfig config,
@@ -90,8 +90,8 @@ public final class AgentEnsemble implements AutoCloseable {
             duty = new ServerDuty(own.isPresent() && runsAtFirst(own.get(), known, process), clock.instant());
             process.setRunning(duty.runs());
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "its ZooKeeper server cannot be started: " + e.getMessage(),
                     "look at " + process.folder()));

@@ -4,10 +4,10 @@ import io.drover.config.AgentConfig;
 import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.EnsembleForcing;
 import io.drover.coordination.zookeeper.EnsembleStore;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.proto.v1.ForceEnsembleResponse;
@@ -58,17 +58,17 @@ final class EnsembleRescue {
     /**
      * Makes the servers that answer the only members, if they are no majority.
      *
-     * @throws ProblemException if that is needed, but cannot be done on this node
+     * @throws RequestException if that is needed, but cannot be done on this node
      */
     ForceEnsembleResponse force(RequestContext context) {
         if (context.getReason().isBlank()) {
-            throw refusal(ProblemKind.USAGE, "no reason is given", "drover quorum force --reason TEXT");
+            throw refusal(ErrorKind.USAGE, "no reason is given", "drover quorum force --reason TEXT");
         }
         try {
             Optional<EmbeddedServer> own = config.zookeeper().embedded();
             return own.isPresent() ? force(own.get(), context) : withoutServer();
         } catch (IOException e) {
-            throw refusal(ProblemKind.FAILED, e.toString(), "look at " + process.folder());
+            throw refusal(ErrorKind.FAILED, e.toString(), "look at " + process.folder());
         }
     }
 
@@ -129,8 +129,8 @@ final class EnsembleRescue {
                 return store.offers();
             } catch (IOException e) {
                 if (clock.instant().isAfter(end)) {
-                    throw new ProblemException(Problem.of(
-                            ProblemKind.FAILED,
+                    throw new RequestException(RequestError.of(
+                            ErrorKind.FAILED,
                             "ZooKeeper is forced, but does not answer yet",
                             e.toString(),
                             "run the command again",
@@ -142,15 +142,15 @@ final class EnsembleRescue {
     }
 
     /** This kind of problem makes the command try its other agents. */
-    private ProblemException notHere() {
+    private RequestException notHere() {
         return refusal(
-                ProblemKind.NO_COORDINATOR,
+                ErrorKind.NO_COORDINATOR,
                 "it does not answer, and " + config.node() + " runs none of its servers",
                 "run the command on a host that does",
                 "repair an external ensemble with its own tools");
     }
 
-    private static ProblemException refusal(ProblemKind kind, String why, String... remedies) {
-        return new ProblemException(Problem.of(kind, "ZooKeeper is not forced", why, remedies));
+    private static RequestException refusal(ErrorKind kind, String why, String... remedies) {
+        return new RequestException(RequestError.of(kind, "ZooKeeper is not forced", why, remedies));
     }
 }

@@ -4,9 +4,9 @@ import io.drover.api.access.EnsembleAccess;
 import io.drover.config.ZooKeeperConfig;
 import io.drover.coordination.zookeeper.EnsembleStore;
 import io.drover.coordination.zookeeper.ServerList;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.proto.v1.ServerOffer;
 import java.io.IOException;
 import java.util.Map;
@@ -38,12 +38,12 @@ public record StoredEnsemble(ZooKeeperConfig config, EnsembleStore store) implem
         }
     }
 
-    private static ProblemException unanswered(IOException cause) {
+    private static RequestException unanswered(IOException cause) {
         return notNow("the coordination service does not answer: " + cause.getMessage());
     }
 
-    private static ProblemException notNow(String why) {
-        return new ProblemException(
-                Problem.of(ProblemKind.NO_COORDINATOR, "no host can join now", why, "drover status"));
+    private static RequestException notNow(String why) {
+        return new RequestException(
+                RequestError.of(ErrorKind.NO_COORDINATOR, "no host can join now", why, "drover status"));
     }
 }

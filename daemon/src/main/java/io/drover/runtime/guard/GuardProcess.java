@@ -13,9 +13,9 @@ import io.drover.hyperv.WorkerProcess;
 import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.qemu.QemuRestraint;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
-import io.drover.model.Problem;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
 import io.drover.node.guard.Guard;
 import io.drover.node.guard.GuardCheck;
 import io.drover.node.guard.GuardPage;
@@ -67,15 +67,15 @@ public final class GuardProcess {
     /**
      * Creates the agent's check on its guard.
      *
-     * @throws ProblemException if the shared file cannot be read
+     * @throws RequestException if the shared file cannot be read
      */
     public static GuardCheck check(GuardMemory memory) {
         Path file = memory.deadlines();
         try {
             return new GuardCheck(DeadlineFile.existing(file, BootMark.ofKernel()), Version.build(), new HostTime());
         } catch (IOException e) {
-            throw new ProblemException(Problem.of(
-                    ProblemKind.FAILED,
+            throw new RequestException(RequestError.of(
+                    ErrorKind.FAILED,
                     "the agent does not start",
                     "it cannot look at its guard: " + e.getMessage(),
                     "look at " + file));

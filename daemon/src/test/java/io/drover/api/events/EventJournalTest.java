@@ -8,8 +8,8 @@ import io.drover.api.events.EventFollower.Notice;
 import io.drover.model.Event;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.ProblemException;
 import io.drover.model.Reason;
+import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import java.io.IOException;
@@ -299,7 +299,7 @@ class EventJournalTest {
             for (int i = 0; i < EventJournal.FOLLOWERS_MAX; i++) {
                 var unused = journal.follow(0, () -> {});
             }
-            assertThatExceptionOfType(ProblemException.class).isThrownBy(() -> journal.follow(0, () -> {}));
+            assertThatExceptionOfType(RequestException.class).isThrownBy(() -> journal.follow(0, () -> {}));
         }
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.api.ProblemTrailer;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestError;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
@@ -235,7 +235,7 @@ class ApiCallsTest {
         @Override
         public void startVm(StartVmRequest request, StreamObserver<StartVmResponse> out) {
             out.onError(ProblemTrailer.toStatus(
-                    Problem.of(ProblemKind.valueOf(request.getVm()), "no", "because", "mend it")));
+                    RequestError.of(ErrorKind.valueOf(request.getVm()), "no", "because", "mend it")));
         }
 
         @Override

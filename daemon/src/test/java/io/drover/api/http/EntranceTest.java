@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.api.access.TestLinks;
-import io.drover.model.ProblemException;
 import io.drover.model.Reason;
+import io.drover.model.RequestException;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
@@ -170,9 +170,9 @@ class EntranceTest {
     @Test
     void nobodyGetsALinkAboveTheirRoleOrInAnotherName() {
         assertThatThrownBy(() -> TestLinks.secret(page.logins, AccessRole.OPERATOR, "", "administrator"))
-                .isInstanceOf(ProblemException.class);
+                .isInstanceOf(RequestException.class);
         assertThatThrownBy(() -> TestLinks.secret(page.logins, AccessRole.OPERATOR, "bob", "viewer"))
-                .isInstanceOf(ProblemException.class);
+                .isInstanceOf(RequestException.class);
         assertThatThrownBy(() -> link("agent")).isInstanceOf(IllegalArgumentException.class);
     }
 

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.api.http.Pages.Condition;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.ErrorKind;
+import io.drover.model.RequestException;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.TestPki;
@@ -269,10 +269,10 @@ class PageServerTest {
     void busyPortIsAProblemThatNamesTheKey() {
         InetSocketAddress busy = new InetSocketAddress(InetAddress.getLoopbackAddress(), server.port());
 
-        ProblemException failure =
-                catchThrowableOfType(ProblemException.class, () -> PageServer.start(busy, Optional.empty(), pages));
+        RequestException failure =
+                catchThrowableOfType(RequestException.class, () -> PageServer.start(busy, Optional.empty(), pages));
 
-        assertThat(failure.problem().kind()).isEqualTo(ProblemKind.FAILED);
+        assertThat(failure.problem().kind()).isEqualTo(ErrorKind.FAILED);
         assertThat(failure.problem().what()).contains(":" + server.port());
         assertThat(failure.problem().remedies().get(0)).contains("http");
     }

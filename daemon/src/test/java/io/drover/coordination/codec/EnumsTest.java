@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.model.AssignmentRole;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -16,7 +17,6 @@ import io.drover.model.NodeState;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Priority;
-import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
@@ -47,7 +47,7 @@ class EnumsTest {
         check(GuestState.values(), Enums.GUEST_STATE);
         check(HealthLevel.values(), Enums.HEALTH_LEVEL);
         check(Severity.values(), Enums.SEVERITY);
-        check(ProblemKind.values(), Enums.PROBLEM_KIND);
+        check(ErrorKind.values(), Enums.PROBLEM_KIND);
     }
 
     @Test

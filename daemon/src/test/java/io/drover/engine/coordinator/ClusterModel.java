@@ -20,8 +20,8 @@ import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.ShutdownPolicy;
 import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
@@ -357,7 +357,7 @@ public final class ClusterModel {
     }
 
     /** Asks for something that is refused and changes nothing. */
-    public Problem refused(Request request) {
+    public RequestError refused(Request request) {
         Verdict verdict = ask(request);
         assertThat(verdict).isInstanceOf(Verdict.Refused.class);
         return ((Verdict.Refused) verdict).problem();

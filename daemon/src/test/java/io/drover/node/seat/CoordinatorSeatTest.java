@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseTerms;
@@ -20,8 +21,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
-import io.drover.model.ProblemException;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestException;
 import io.drover.model.UsualReport;
 import io.drover.model.Vitals;
 import io.drover.model.VmId;
@@ -110,8 +110,8 @@ class CoordinatorSeatTest {
         assertThatThrownBy(answer::join)
                 .cause()
                 .isInstanceOfSatisfying(
-                        ProblemException.class,
-                        refused -> assertThat(refused.problem().kind()).isEqualTo(ProblemKind.NO_COORDINATOR));
+                        RequestException.class,
+                        refused -> assertThat(refused.problem().kind()).isEqualTo(ErrorKind.NO_COORDINATOR));
     }
 
     // ---- the records

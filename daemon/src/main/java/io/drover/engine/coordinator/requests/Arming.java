@@ -6,11 +6,11 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Operation;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import java.time.Duration;
@@ -42,8 +42,8 @@ public final class Arming {
     static Verdict disarm(ClusterView view, Request.Disarm request) {
         Optional<Duration> length = request.length();
         if (length.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     "the cluster is not disarmed",
                     "for: it is no time at all (expected: more than 0s)"));
         }

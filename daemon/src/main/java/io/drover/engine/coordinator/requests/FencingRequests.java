@@ -6,13 +6,13 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeRecordBuilder;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.UnmanagedGuests;
@@ -114,8 +114,8 @@ final class FencingRequests {
             ClusterView view, Request.ConfirmDead request, NodeView node, String what) {
         NodeId id = node.id();
         if (request.context().reason().isBlank()) {
-            return Optional.of(new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return Optional.of(new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     what,
                     "no reason is given (expected: how you made sure that it is off)",
                     "drover node confirm-dead " + id + " --reason TEXT")));

@@ -3,11 +3,11 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ErrorKind;
 import io.drover.model.Limits;
 import io.drover.model.Maintenance;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import java.util.Locale;
@@ -33,8 +33,8 @@ final class MaintenanceRequests {
         if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES
                 || Stream.concat(Stream.of(next.runner()), next.failed().values().stream())
                         .anyMatch(text -> text.length() > TEXT_MAX)) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     what,
                     "it is too large (expected: at most " + Limits.NODES + " nodes, and texts of " + TEXT_MAX
                             + " characters)"));

@@ -2,11 +2,11 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.DiskSpec;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MachineSpec;
 import io.drover.model.NodeReport;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -44,7 +44,7 @@ final class NewMachines {
                     "once all nodes run this version: drover upgrade commit"));
         }
         return mistake(view, vm)
-                .map(why -> new Verdict.Refused(Problem.of(ProblemKind.USAGE, what, why, "drover vm add --help")));
+                .map(why -> new Verdict.Refused(RequestError.of(ErrorKind.USAGE, what, why, "drover vm add --help")));
     }
 
     private static Optional<String> mistake(ClusterView view, VmSpec vm) {

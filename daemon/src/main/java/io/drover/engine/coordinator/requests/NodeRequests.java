@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.HostFault;
 import io.drover.model.Immovable;
@@ -22,10 +23,9 @@ import io.drover.model.OperationBuilder;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
@@ -92,8 +92,8 @@ final class NodeRequests {
     private static Optional<Verdict> refusal(ClusterView view, Request.Drain request, NodeView node, String what) {
         Optional<Duration> deadline = request.deadline();
         if (deadline.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
-            return Optional.of(new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE, what, "drain deadline: it is not after now (expected: more than 0s)")));
+            return Optional.of(new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE, what, "drain deadline: it is not after now (expected: more than 0s)")));
         }
         if (request.target().isPresent()) {
             NodeId target = request.target().get();
@@ -188,8 +188,8 @@ final class NodeRequests {
         List<String> notes = staying(round, node.id(), request.failback(), steps);
         if (isInService
                 && (request.failback() != FailbackMode.IMMEDIATE || steps.isEmpty() || isBusy(round, node.id()))) {
-            return new Verdict.Refused(new Problem(
-                    ProblemKind.REFUSED,
+            return new Verdict.Refused(new RequestError(
+                    ErrorKind.REFUSED,
                     "node '" + node.id() + "' is not resumed",
                     "it is not paused",
                     notes.isEmpty() ? List.of("drover node show " + node.id()) : notes));

@@ -10,14 +10,14 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.model.ErrorKind;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import java.time.Duration;
@@ -45,8 +45,8 @@ public final class QuorumForcing {
     static Verdict force(ClusterView view, Request.ForceQuorum request) {
         Request.Context context = request.context();
         if (context.reason().isBlank()) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     NOT_FORCED,
                     "no reason is given (expected: how you made sure that the silent hosts are off)",
                     "drover quorum force --reason TEXT"));
@@ -114,7 +114,7 @@ public final class QuorumForcing {
                 .or(() -> NodeStates.isSettling(view) ? Optional.of(SETTLING) : Optional.empty())
                 .or(() -> firstVoter(view).isPresent() ? Optional.empty() : Optional.of("no node reports"))
                 .map(why -> new Verdict.Refused(
-                        Problem.of(ProblemKind.NO_COORDINATOR, NOT_FORCED + " yet", why, "try again in a minute")));
+                        RequestError.of(ErrorKind.NO_COORDINATOR, NOT_FORCED + " yet", why, "try again in a minute")));
     }
 
     /** Returns whether enough voters answer, and have their state, to grant leases. */

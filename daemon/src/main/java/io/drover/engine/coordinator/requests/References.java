@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
@@ -174,9 +174,9 @@ public final class References {
     }
 
     /** Returns the refusal for a name that refers to no VM, with the nearest name. */
-    public static Problem noSuchVm(ClusterView view, String name) {
-        return Problem.of(
-                ProblemKind.USAGE,
+    public static RequestError noSuchVm(ClusterView view, String name) {
+        return RequestError.of(
+                ErrorKind.USAGE,
                 "there is no VM '" + name + "'",
                 view.vms().isEmpty()
                         ? "the cluster has no VMs"

@@ -7,13 +7,13 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.Limits;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
@@ -45,8 +45,8 @@ final class SettingRequests {
             next = withResolvedRacks(
                     view, withResolvedRules(view, request.change().apply(view.settings())));
         } catch (IllegalArgumentException e) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
         }
         List<VmId> named = next.rules().stream()
                 .filter(rule -> isNew(view, rule))

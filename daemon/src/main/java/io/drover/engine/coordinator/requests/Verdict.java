@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.OperationId;
-import io.drover.model.Problem;
+import io.drover.model.RequestError;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,5 +37,5 @@ public sealed interface Verdict {
     }
 
     /** The request is refused. Nothing changes. */
-    record Refused(Problem problem) implements Verdict {}
+    record Refused(RequestError problem) implements Verdict {}
 }

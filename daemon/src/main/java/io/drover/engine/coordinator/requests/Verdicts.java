@@ -6,14 +6,14 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -27,15 +27,15 @@ final class Verdicts {
     private Verdicts() {}
 
     static Verdict refused(String what, String why, String... remedies) {
-        return new Verdict.Refused(new Problem(ProblemKind.REFUSED, what, why, List.of(remedies)));
+        return new Verdict.Refused(new RequestError(ErrorKind.REFUSED, what, why, List.of(remedies)));
     }
 
     static Verdict unknownNode(ClusterView view, NodeId node) {
         if (view.isUnreadable(node)) {
             return unreadable("node '" + node + "'");
         }
-        return new Verdict.Refused(Problem.of(
-                ProblemKind.USAGE,
+        return new Verdict.Refused(RequestError.of(
+                ErrorKind.USAGE,
                 "there is no node '" + node + "'",
                 "the cluster's nodes are " + Summaries.all(view.nodes().keySet())
                         + NearMiss.hint(node.value(), References.nodeNames(view)),
@@ -100,8 +100,8 @@ final class Verdicts {
     }
 
     static Verdict unknownOperation(OperationId operation) {
-        return new Verdict.Refused(Problem.of(
-                ProblemKind.USAGE,
+        return new Verdict.Refused(RequestError.of(
+                ErrorKind.USAGE,
                 "there is no operation '" + operation + "'",
                 "it never existed, or it ended too long ago",
                 "drover op list"));

@@ -13,6 +13,7 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -20,9 +21,8 @@ import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
@@ -101,8 +101,8 @@ final class VmAdditions {
         }
         boolean isConfirmed = found instanceof Whereabouts.Unsure && request.isConfirmedOff();
         if (isConfirmed && request.context().reason().isBlank()) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     what,
                     "no reason is given (expected: how you made sure that no host runs it)",
                     "drover vm add " + id.argument() + " --confirmed-off --reason TEXT"));

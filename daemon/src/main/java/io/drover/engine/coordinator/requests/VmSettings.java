@@ -4,11 +4,11 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
 import io.drover.model.Reason;
+import io.drover.model.RequestError;
 import io.drover.model.SettingDefinition;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -36,8 +36,8 @@ final class VmSettings {
         try {
             next = Degrees.changed(resolved(view, VmSpec.SETTINGS.parse(request.values()), vm.spec()));
         } catch (IllegalArgumentException e) {
-            return new Verdict.Refused(Problem.of(
-                    ProblemKind.USAGE,
+            return new Verdict.Refused(RequestError.of(
+                    ErrorKind.USAGE,
                     "VM '" + vm.id() + "' is not changed",
                     String.valueOf(e.getMessage()),
                     "drover vm set --help"));

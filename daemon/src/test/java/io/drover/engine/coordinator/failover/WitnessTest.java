@@ -7,9 +7,9 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.ProblemKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -30,7 +30,7 @@ class WitnessTest {
         var drain = cluster.refused(Requests.drain("hv3"));
         var evacuation = cluster.refused(Requests.evacuate("hv3"));
 
-        assertThat(drain.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(drain.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(drain.what()).isEqualTo("node 'hv3' is not drained");
         assertThat(drain.why()).isEqualTo("it is a witness: it runs no VMs, and is given none");
         assertThat(evacuation.why()).isEqualTo(drain.why());

@@ -7,13 +7,13 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeMode;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.StepState;
 import org.junit.jupiter.api.Test;
 
@@ -100,9 +100,9 @@ class CancelTest {
 
     @Test
     void cancelOfAVmThatIsNotInHandIsRefused() {
-        Problem problem = draining().refused(Requests.cancel("vm1"));
+        RequestError problem = draining().refused(Requests.cancel("vm1"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("nothing is cancelled");
         assertThat(problem.why()).isEqualTo("VM 'vm1' is not being moved, started or stopped");
         assertThat(problem.remedies()).containsExactly("drover vm show vm1");
@@ -114,7 +114,7 @@ class CancelTest {
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.ticks(2);
 
-        Problem problem = cluster.refused(Requests.cancel("vm3"));
+        RequestError problem = cluster.refused(Requests.cancel("vm3"));
         assertThat(problem.what()).isEqualTo("VM 'vm3' is not cancelled");
         assertThat(problem.why()).isEqualTo("its move has not begun");
         assertThat(problem.remedies()).containsExactly("drover op cancel " + drain);
@@ -138,7 +138,7 @@ class CancelTest {
         OperationId stop = cluster.begin(Requests.stop("vm1"));
         cluster.tick();
 
-        Problem problem = cluster.refused(Requests.cancel("vm1"));
+        RequestError problem = cluster.refused(Requests.cancel("vm1"));
         assertThat(problem.why()).isEqualTo("operation " + stop + " stops it; only moves can be cancelled");
         assertThat(problem.remedies()).containsExactly("drover vm start vm1");
         assertThat(cluster.refused(Requests.cancel(stop)).what()).isEqualTo("operation " + stop + " is not cancelled");
@@ -148,12 +148,12 @@ class CancelTest {
     void cancelOfAnUnknownVmOrOperationIsAnErrorOfUse() {
         ClusterModel cluster = draining();
 
-        Problem vm = cluster.refused(Requests.cancel("vm9"));
-        assertThat(vm.kind()).isEqualTo(ProblemKind.USAGE);
+        RequestError vm = cluster.refused(Requests.cancel("vm9"));
+        assertThat(vm.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(vm.what()).isEqualTo("there is no VM 'vm9'");
         assertThat(vm.why()).isEqualTo("none of the cluster's 2 VMs has that name, did you mean 'vm1'?");
-        Problem operation = cluster.refused(Requests.cancel(new OperationId("1-77")));
-        assertThat(operation.kind()).isEqualTo(ProblemKind.USAGE);
+        RequestError operation = cluster.refused(Requests.cancel(new OperationId("1-77")));
+        assertThat(operation.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(operation.what()).isEqualTo("there is no operation '1-77'");
     }
 
@@ -163,8 +163,8 @@ class CancelTest {
         OperationId drain = cluster.begin(Requests.drain("hv1"));
         cluster.end(drain);
 
-        Problem problem = cluster.refused(Requests.cancel(drain));
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError problem = cluster.refused(Requests.cancel(drain));
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("it has ended: 2 of 2 moved");
         assertThat(problem.remedies()).containsExactly("drover op show " + drain);
     }

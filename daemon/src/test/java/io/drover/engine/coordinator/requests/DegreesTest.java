@@ -14,7 +14,7 @@ import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
+import io.drover.model.RequestError;
 import io.drover.model.Tie;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
@@ -39,7 +39,7 @@ class DegreesTest {
         cluster.running(only(Care.WATCHED, "db"), "hv1").ticks(2);
 
         for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
-            Problem problem = cluster.refused(request);
+            RequestError problem = cluster.refused(request);
             assertThat(problem.why()).isEqualTo("it is only watched");
             assertThat(problem.remedies()).containsExactly("drover vm set db care=moved");
         }

@@ -8,12 +8,12 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeState;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
-import io.drover.model.ProblemKind;
 import io.drover.model.StepState;
 import java.time.Duration;
 import java.util.List;
@@ -85,7 +85,7 @@ class DrainRequestsTest {
     void drainOfAnUnknownNodeIsAnErrorOfUse() {
         var problem = ClusterModel.of(2).refused(Requests.drain("hv9"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.what()).isEqualTo("there is no node 'hv9'");
         assertThat(problem.why()).isEqualTo("the cluster's nodes are hv1, hv2, did you mean 'hv1'?");
         assertThat(problem.remedies()).containsExactly("drover node list");
@@ -95,7 +95,7 @@ class DrainRequestsTest {
     void drainToAnUnknownNodeIsAnErrorOfUse() {
         var problem = ClusterModel.of(2).refused(Requests.drainTo("hv1", "hv9"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.what()).isEqualTo("there is no node 'hv9'");
     }
 
@@ -103,7 +103,7 @@ class DrainRequestsTest {
     void drainToItselfIsRefused() {
         var problem = ClusterModel.of(2).refused(Requests.drainTo("hv1", "hv1"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("node 'hv1' is not drained");
         assertThat(problem.why()).isEqualTo("its VMs cannot be sent to the node itself");
     }
@@ -113,7 +113,7 @@ class DrainRequestsTest {
         ClusterModel cluster = ClusterModel.of(2);
         var problem = cluster.refused(Requests.drainWithin("hv1", Duration.ZERO));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.why()).isEqualTo("drain deadline: it is not after now (expected: more than 0s)");
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
     }
@@ -127,7 +127,7 @@ class DrainRequestsTest {
 
         var problem = cluster.refused(Requests.drain("hv1"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("it is the last node that is up: nothing could take its VMs");
         assertThat(problem.remedies()).isNotEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
@@ -150,7 +150,7 @@ class DrainRequestsTest {
 
         assertThat(NodeStates.of(cluster.view().nodes().get(cluster.host("hv1").id()), cluster.view()))
                 .isEqualTo(NodeState.ISOLATED);
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("it is out of contact, so its VMs cannot be moved live");
     }
 
@@ -161,7 +161,7 @@ class DrainRequestsTest {
 
         var problem = cluster.refused(Requests.drain("hv1"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).isEqualTo("operation " + drain + " drains it already");
         assertThat(problem.remedies()).containsExactly("drover op watch " + drain);
     }

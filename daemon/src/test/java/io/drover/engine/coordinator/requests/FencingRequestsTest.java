@@ -6,10 +6,10 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.QuorumView;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -36,8 +36,8 @@ class FencingRequestsTest {
     @Test
     void aNodeThatReportsAndHasNoDeviceWouldOnlyRejoin() {
         ClusterModel cluster = ClusterModel.of(3).ticks(2);
-        Problem problem = cluster.refused(Requests.fence("hv3"));
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError problem = cluster.refused(Requests.fence("hv3"));
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why()).contains("has no fencing device");
         assertThat(problem.remedies()).contains("drover node drain hv3");
     }
@@ -74,8 +74,8 @@ class FencingRequestsTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(4);
         Request.Context wordless = new Request.Context("admin", " ", false, "");
-        Problem problem = cluster.refused(new Request.ConfirmDead(wordless, new NodeId("hv3"), false));
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        RequestError problem = cluster.refused(new Request.ConfirmDead(wordless, new NodeId("hv3"), false));
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.remedies()).containsExactly("drover node confirm-dead hv3 --reason TEXT");
     }
 
@@ -132,7 +132,7 @@ class FencingRequestsTest {
                 TIMEOUT);
         cluster.ask(Requests.removeNode("hv4"));
         assertThat(cluster.nodes()).doesNotContainKey(new NodeId("hv4"));
-        assertThat(cluster.refused(Requests.removeNode("hv9")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(Requests.removeNode("hv9")).kind()).isEqualTo(ErrorKind.USAGE);
     }
 
     @Test

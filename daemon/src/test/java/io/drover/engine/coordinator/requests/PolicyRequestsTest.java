@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
@@ -15,8 +16,7 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Priority;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -65,7 +65,7 @@ class PolicyRequestsTest {
                 .isEqualTo("it does not run, so there is nothing to move");
         assertThat(cluster.refused(Requests.migrateTo("vm2", "hv2")).why())
                 .isEqualTo("hv2: is not among its possible owners");
-        Problem live = cluster.refused(Requests.migrateTo("vm3", "hv2"));
+        RequestError live = cluster.refused(Requests.migrateTo("vm3", "hv2"));
         assertThat(live.why()).isEqualTo("it cannot move live");
         assertThat(live.remedies())
                 .containsExactly("move it with --type restart: it is stopped, and started on the other node");
@@ -115,9 +115,9 @@ class PolicyRequestsTest {
     void aSettingThatMakesNoSenseIsNamedAndChangesNothing(String name, String value, String why) {
         ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
         VmRecord before = cluster.vm("vm1");
-        Problem problem = cluster.refused(Requests.set("vm1", name, value));
+        RequestError problem = cluster.refused(Requests.set("vm1", name, value));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(problem.what()).isEqualTo("VM 'vm1' is not changed");
         assertThat(problem.why()).isEqualTo(why);
         assertThat(cluster.vm("vm1")).isEqualTo(before);

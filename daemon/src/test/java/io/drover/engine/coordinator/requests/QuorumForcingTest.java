@@ -10,14 +10,14 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Findings;
 import io.drover.engine.coordinator.view.FindingsBuilder;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.GuestState;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
 import java.time.Duration;
@@ -123,7 +123,7 @@ class QuorumForcingTest extends FailoverFixture {
 
     @Test
     void itNeedsAReasonAndALostMajority() {
-        assertThat(withoutMajority(30).refused(force(" ", false)).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(withoutMajority(30).refused(force(" ", false)).kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(ClusterModel.of(3).ticks(2).refused(force()).why()).isEqualTo("a majority of the voters answers");
     }
 
@@ -277,8 +277,8 @@ class QuorumForcingTest extends FailoverFixture {
     }
 
     private static void assertWaits(ClusterModel cluster, String why) {
-        Problem problem = cluster.refused(force());
-        assertThat(problem.kind()).isEqualTo(ProblemKind.NO_COORDINATOR);
+        RequestError problem = cluster.refused(force());
+        assertThat(problem.kind()).isEqualTo(ErrorKind.NO_COORDINATOR);
         assertThat(problem.why()).startsWith(why);
     }
 }

@@ -8,13 +8,13 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.util.List;
@@ -79,9 +79,9 @@ class VmAdditionsTest {
     @ParameterizedTest
     @EnumSource(DesiredState.class)
     void aVmThatRanOnAnIsolatedHostIsRefusedAndTheHostIsNamed(DesiredState desired) {
-        Problem problem = cutOff(takenOut()).refused(add("vm1", desired));
+        RequestError problem = cutOff(takenOut()).refused(add("vm1", desired));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why())
                 .isEqualTo(
                         "it may run on node hv3, which ran it outside the cluster when it was last heard; only clustered VMs are sure to stop on a lost host");
@@ -154,7 +154,7 @@ class VmAdditionsTest {
     void aConfirmationThatAVmIsOffIsRecordedWithItsReason() {
         ClusterModel cluster = cutOff(takenOut());
 
-        assertThat(cluster.refused(confirmed(" ")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(confirmed(" ")).kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(cluster.ask(confirmed("hv3 was scrapped"))).isInstanceOf(Verdict.Accepted.class);
         assertThat(cluster.node("hv3").unmanaged().vms())
                 .as("it keeps nobody from adding it once more")

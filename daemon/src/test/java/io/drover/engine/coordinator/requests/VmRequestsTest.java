@@ -8,14 +8,14 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.StepState;
 import io.drover.model.VmId;
 import java.time.Duration;
@@ -102,9 +102,9 @@ class VmRequestsTest {
 
     @Test
     void addingANameThatIsTakenIsRefused() {
-        Problem problem = cluster().refused(Requests.add(Specs.of("vm1", 4), DesiredState.OFF));
+        RequestError problem = cluster().refused(Requests.add(Specs.of("vm1", 4), DesiredState.OFF));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("VM 'vm1' is not added");
         assertThat(problem.why()).isEqualTo("the cluster has a VM of that name");
         assertThat(problem.remedies()).containsExactly("drover vm show vm1");
@@ -113,12 +113,12 @@ class VmRequestsTest {
     @Test
     void addingToAnUnknownNodeIsAnErrorOfUse() {
         assertThat(cluster().refused(Requests.addTo(Specs.of("vm3", 4), "hv9")).kind())
-                .isEqualTo(ProblemKind.USAGE);
+                .isEqualTo(ErrorKind.USAGE);
     }
 
     @Test
     void addingWhatFitsNowhereIsRefusedWithTheFigures() {
-        Problem problem = cluster().refused(Requests.addTo(Specs.of("vm3", 100), "hv1"));
+        RequestError problem = cluster().refused(Requests.addTo(Specs.of("vm3", 100), "hv1"));
 
         assertThat(problem.why()).isEqualTo("no node can take it: hv1: has 60 GiB of memory free, 100 GiB needed");
         assertThat(problem.remedies())
@@ -162,11 +162,11 @@ class VmRequestsTest {
         ClusterModel cluster = cluster().roundsOfMove(5);
         OperationId move = cluster.begin(Requests.migrate("vm1"));
 
-        Problem busy = cluster.refused(Requests.remove("vm1"));
-        assertThat(busy.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError busy = cluster.refused(Requests.remove("vm1"));
+        assertThat(busy.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(busy.what()).isEqualTo("VM 'vm1' is not removed");
         assertThat(busy.why()).isEqualTo("operation " + move + " is working on it");
-        assertThat(cluster.refused(Requests.remove("vm9")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(Requests.remove("vm9")).kind()).isEqualTo(ErrorKind.USAGE);
     }
 
     @Test
@@ -244,12 +244,12 @@ class VmRequestsTest {
         assertThat(cluster.refused(Requests.migrate("big")).why())
                 .isEqualTo("hv1: has 58 GiB of memory free, 60 GiB needed; "
                         + "hv2: has 56 GiB of memory free, 60 GiB needed");
-        assertThat(cluster.refused(Requests.migrateTo("vm1", "hv9")).kind()).isEqualTo(ProblemKind.USAGE);
-        assertThat(cluster.refused(Requests.migrate("vm9")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(Requests.migrateTo("vm1", "hv9")).kind()).isEqualTo(ErrorKind.USAGE);
+        assertThat(cluster.refused(Requests.migrate("vm9")).kind()).isEqualTo(ErrorKind.USAGE);
 
         cluster.begin(Requests.migrate("vm1"));
-        Problem again = cluster.refused(Requests.migrate("vm1"));
-        assertThat(again.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError again = cluster.refused(Requests.migrate("vm1"));
+        assertThat(again.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(again.what()).isEqualTo("VM 'vm1' is not migrated");
         assertThat(again.why()).isEqualTo("it is already moving");
         assertThat(again.remedies()).containsExactly("drover vm show vm1");
@@ -260,7 +260,7 @@ class VmRequestsTest {
         ClusterModel cluster = cluster().deaf("vm1");
         OperationId stop = cluster.begin(Requests.stop("vm1"));
 
-        Problem problem = cluster.refused(Requests.migrate("vm1"));
+        RequestError problem = cluster.refused(Requests.migrate("vm1"));
         assertThat(problem.why()).isEqualTo("operation " + stop + " is working on it");
         assertThat(problem.remedies()).containsExactly("drover op watch " + stop);
     }

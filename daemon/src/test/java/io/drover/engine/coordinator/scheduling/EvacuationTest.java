@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.automatic.Evacuations;
+import io.drover.model.ErrorKind;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeMode;
@@ -16,8 +17,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import java.time.Duration;
@@ -258,8 +258,8 @@ class EvacuationTest {
         ClusterModel cluster = cluster().roundsOfMove(5);
         cluster.begin(Requests.evacuate("hv1"));
 
-        Problem problem = cluster.refused(Requests.evacuate("hv1"));
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError problem = cluster.refused(Requests.evacuate("hv1"));
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("node 'hv1' is not evacuated");
         assertThat(problem.why()).isEqualTo("it is already being drained or evacuated");
     }
@@ -271,7 +271,7 @@ class EvacuationTest {
         cluster.ticks(7);
 
         assertThat(cluster.refused(Requests.evacuate("hv1")).why()).isEqualTo("it is out of contact");
-        assertThat(cluster.refused(Requests.evacuate("hv9")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(Requests.evacuate("hv9")).kind()).isEqualTo(ErrorKind.USAGE);
     }
 
     @Test

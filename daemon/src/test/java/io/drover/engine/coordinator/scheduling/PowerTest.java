@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -17,8 +18,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
@@ -45,9 +45,9 @@ class PowerTest {
 
     @Test
     void startOfAVmThatRunsIsRefused() {
-        Problem problem = ClusterModel.of(2).running("vm1", "hv1", 4).refused(Requests.start("vm1"));
+        RequestError problem = ClusterModel.of(2).running("vm1", "hv1", 4).refused(Requests.start("vm1"));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("VM 'vm1' is not started");
         assertThat(problem.why()).isEqualTo("it runs or is being started");
         assertThat(problem.remedies()).containsExactly("drover vm show vm1");
@@ -57,7 +57,7 @@ class PowerTest {
     void startThatFitsNowhereIsRefusedWithTheFigures() {
         ClusterModel cluster = ClusterModel.of(2).off(Specs.of("vm1", 80));
 
-        Problem problem = cluster.refused(Requests.start("vm1"));
+        RequestError problem = cluster.refused(Requests.start("vm1"));
         assertThat(problem.why())
                 .isEqualTo("no node can take it: hv1: has 64 GiB of memory free, 80 GiB needed; "
                         + "hv2: has 64 GiB of memory free, 80 GiB needed");
@@ -69,7 +69,7 @@ class PowerTest {
     void startAndStopOfAnUnknownVmAreErrorsOfUse() {
         ClusterModel cluster = ClusterModel.of(2);
 
-        assertThat(cluster.refused(Requests.start("vm9")).kind()).isEqualTo(ProblemKind.USAGE);
+        assertThat(cluster.refused(Requests.start("vm9")).kind()).isEqualTo(ErrorKind.USAGE);
         assertThat(cluster.refused(Requests.stop("vm9")).why()).isEqualTo("the cluster has no VMs");
     }
 
@@ -210,8 +210,8 @@ class PowerTest {
         cluster.tick();
 
         assertThat(cluster.refused(Requests.stop("vm1")).why()).isEqualTo("it is off");
-        Problem moving = cluster.refused(Requests.stop("vm2"));
-        assertThat(moving.kind()).isEqualTo(ProblemKind.REFUSED);
+        RequestError moving = cluster.refused(Requests.stop("vm2"));
+        assertThat(moving.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(moving.what()).isEqualTo("VM 'vm2' is not stopped");
         assertThat(moving.why()).isEqualTo("it is moving from hv1 to hv2");
         assertThat(moving.remedies()).containsExactly("wait for its end, or cancel it with 'drover vm cancel vm2'");

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
+import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
 import io.drover.model.MigrationResult;
@@ -17,8 +18,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
-import io.drover.model.Problem;
-import io.drover.model.ProblemKind;
+import io.drover.model.RequestError;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -225,9 +225,9 @@ class ResumeTest {
 
     @Test
     void resumeOfANodeThatIsNotPausedIsRefused() {
-        Problem problem = ClusterModel.of(2).refused(Requests.resume("hv1", FailbackMode.POLICY));
+        RequestError problem = ClusterModel.of(2).refused(Requests.resume("hv1", FailbackMode.POLICY));
 
-        assertThat(problem.kind()).isEqualTo(ProblemKind.REFUSED);
+        assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.what()).isEqualTo("node 'hv1' is not resumed");
         assertThat(problem.why()).isEqualTo("it is not paused");
         assertThat(problem.remedies()).containsExactly("drover node show hv1");
@@ -238,6 +238,6 @@ class ResumeTest {
         assertThat(ClusterModel.of(2)
                         .refused(Requests.resume("hv9", FailbackMode.POLICY))
                         .kind())
-                .isEqualTo(ProblemKind.USAGE);
+                .isEqualTo(ErrorKind.USAGE);
     }
 }

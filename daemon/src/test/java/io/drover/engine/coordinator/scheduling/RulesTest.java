@@ -16,7 +16,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
-import io.drover.model.Problem;
+import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
@@ -96,7 +96,7 @@ class RulesTest extends AffinityRulesFixture {
         cluster.end(cluster.begin(Requests.start("vm2")));
 
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
-        Problem problem = with(ClusterModel.of(2), together("vm1", "vm2"))
+        RequestError problem = with(ClusterModel.of(2), together("vm1", "vm2"))
                 .running(Specs.fixed(Specs.of("vm1", 4)), "hv1")
                 .running(Specs.fixed(Specs.of("load", 58)), "hv1")
                 .off(Specs.of("vm2", 8))

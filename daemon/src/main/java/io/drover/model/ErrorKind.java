@@ -1,7 +1,7 @@
 package io.drover.model;
 
 /** The category of a problem, which determines a command's exit code. */
-public enum ProblemKind {
+public enum ErrorKind {
     /** The request was attempted and failed. */
     FAILED,
 
