@@ -111,7 +111,7 @@ public final class Discoveries {
     private static boolean isCopy(ClusterView view, VmId id, DiscoveredVm vm) {
         return view.node(new NodeId(vm.getNode()))
                 .flatMap(NodeView::report)
-                .filter(report -> report.abilities().copies().contains(id))
+                .filter(report -> report.abilities().host().copies().contains(id))
                 .isPresent();
     }
 
@@ -132,10 +132,10 @@ public final class Discoveries {
 
     private static Optional<String> lack(NodeReport host, VmSpec vm) {
         return vm.networks().stream()
-                .filter(network -> !host.networks().contains(network))
+                .filter(network -> !host.resources().networks().contains(network))
                 .map(network -> "has no virtual switch '" + network + "'")
                 .findFirst()
-                .or(() -> host.abilities().lack(vm.atRest()).map(HostAbilities.Lack::why));
+                .or(() -> host.abilities().host().lack(vm.atRest()).map(HostAbilities.Lack::why));
     }
 
     /**

@@ -61,7 +61,8 @@ final class HealthProblems {
         Map<NodeId, String> problems = new TreeMap<>();
         heard(view)
                 .flatMap(node -> node.report().stream())
-                .forEach(report -> report.deviceFaults()
+                .forEach(report -> report.health()
+                        .deviceFaults()
                         .forEach((node, fault) -> problems.putIfAbsent(
                                 node,
                                 "the fencing device of node " + node + " " + fault + " (asked by " + report.node()

@@ -6,9 +6,12 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.model.AbilityReport;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
+import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
+import io.drover.model.LeaseReport;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
@@ -16,6 +19,7 @@ import io.drover.model.NodeReport;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
+import io.drover.model.ResourceReport;
 import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VoterSet;
@@ -86,43 +90,43 @@ public final class ReportCodec {
                 .setNode(report.node().value())
                 .setIncarnation(report.incarnation())
                 .setSequence(report.sequence())
-                .setMemoryTotal(report.memoryTotal())
-                .setMemoryAvailable(Math.max(0, report.memoryAvailable()))
-                .setCpus(report.cpus())
-                .setCpuLoad(report.cpuLoad())
-                .addAllNetworks(report.networks())
+                .setMemoryTotal(report.resources().memoryTotal())
+                .setMemoryAvailable(Math.max(0, report.resources().memoryAvailable()))
+                .setCpus(report.resources().cpus())
+                .setCpuLoad(report.resources().cpuLoad())
+                .addAllNetworks(report.resources().networks())
                 .setVersion(report.version())
                 .setGrpcAddress(report.grpcAddress())
                 .setHttpAddress(report.httpAddress());
-        message.setLease(Enums.LEASE_STATE.toProto(report.lease()))
-                .setVoterSetVersion(report.votersVersion())
-                .setLeaving(report.isLeaving())
-                .setHighestEpoch(report.highestEpoch())
-                .setRemembersOtherRecords(report.remembersOtherRecords())
-                .setQueuesStarts(report.queuesStarts())
-                .setReadsStepPages(report.featureLevel() >= FeatureLevel.STEP_PAGES)
-                .setFeatureLevel(report.featureLevel())
-                .setKeepsSavedGuests(report.keepsSavedGuests())
-                .setTransport(report.transport())
+        message.setLease(Enums.LEASE_STATE.toProto(report.lease().state()))
+                .setVoterSetVersion(report.lease().votersVersion())
+                .setLeaving(report.health().isLeaving())
+                .setHighestEpoch(report.lease().highestEpoch())
+                .setRemembersOtherRecords(report.lease().remembersOtherRecords())
+                .setQueuesStarts(report.abilities().queuesStarts())
+                .setReadsStepPages(report.abilities().featureLevel() >= FeatureLevel.STEP_PAGES)
+                .setFeatureLevel(report.abilities().featureLevel())
+                .setKeepsSavedGuests(report.abilities().keepsSavedGuests())
+                .setTransport(report.abilities().transport())
                 .setEnsembleSize(report.ensembleSize())
-                .setLeaseVoterSetVersion(report.leaseVotersVersion())
-                .setVoters(PolicyCodec.toProto(report.voters()));
-        message.addAllClosedFor(report.closedFor()).addAllLoginServers(report.loginServers());
-        if (!report.clockAhead().isZero()) {
-            message.setClockAhead(Times.toProto(report.clockAhead()));
+                .setLeaseVoterSetVersion(report.lease().leaseVotersVersion())
+                .setVoters(PolicyCodec.toProto(report.lease().voters()));
+        message.addAllClosedFor(report.health().closedFor()).addAllLoginServers(report.loginServers());
+        if (!report.health().clockAhead().isZero()) {
+            message.setClockAhead(Times.toProto(report.health().clockAhead()));
         }
-        if (!report.abilities().equals(HostAbilities.UNKNOWN)) {
-            message.setAbilities(TraitsCodec.toProto(report.abilities()));
+        if (!report.abilities().host().equals(HostAbilities.UNKNOWN)) {
+            message.setAbilities(TraitsCodec.toProto(report.abilities().host()));
         }
         report.windows().map(WindowsCodec::toProto).ifPresent(message::setWindows);
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
-        report.guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
-        report.deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
+        report.resources().guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
+        report.health().deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
-        report.terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
-        message.addAllBrokenPaths(PolicyCodec.toProto(report.brokenPaths()));
-        report.renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
-        report.probes().forEach(probe -> message.addProbes(toProto(probe)));
+        report.lease().terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
+        message.addAllBrokenPaths(PolicyCodec.toProto(report.lease().brokenPaths()));
+        report.lease().renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
+        report.health().probes().forEach(probe -> message.addProbes(toProto(probe)));
         report.guests().forEach(guest -> message.addGuests(toProto(guest)));
         return message.build();
     }
@@ -186,43 +190,51 @@ public final class ReportCodec {
                 message.getIncarnation(),
                 message.getSequence(),
                 message.getGuestsList().stream().map(ReportCodec::fromProto).toList(),
-                message.getMemoryTotal(),
-                message.getMemoryAvailable(),
-                message.getCpus(),
-                message.getCpuLoad(),
-                message.getProbesList().stream().map(ReportCodec::fromProto).toList(),
-                message.getNetworksList(),
+                message.getMayStartList().stream().map(VmId::new).toList(),
+                strays,
+                new ResourceReport(
+                        message.getMemoryTotal(),
+                        message.getMemoryAvailable(),
+                        message.getCpus(),
+                        message.getCpuLoad(),
+                        message.getNetworksList(),
+                        loads),
+                new LeaseReport(
+                        Enums.LEASE_STATE.find(message.getLease()).orElse(LeaseState.NONE),
+                        message.hasLeaseTerms()
+                                ? Optional.of(PolicyCodec.fromProto(message.getLeaseTerms()))
+                                : Optional.empty(),
+                        message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
+                        message.getLeaseVoterSetVersion(),
+                        message.getBrokenPathsList().stream()
+                                .map(PolicyCodec::fromProto)
+                                .toList(),
+                        message.getVoterSetVersion(),
+                        message.getRenewalsList().stream()
+                                .map(ReportCodec::fromProto)
+                                .toList(),
+                        message.getHighestEpoch(),
+                        message.getRemembersOtherRecords()),
+                new HealthReport(
+                        message.getProbesList().stream()
+                                .map(ReportCodec::fromProto)
+                                .toList(),
+                        message.getClosedForList(),
+                        message.getLeaving(),
+                        Times.fromProto(message.getClockAhead()),
+                        deviceFaults),
+                new AbilityReport(
+                        TraitsCodec.fromProto(message.getAbilities()),
+                        Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
+                        message.getQueuesStarts(),
+                        message.getKeepsSavedGuests(),
+                        message.getTransport()),
                 message.getVersion(),
                 message.getGrpcAddress(),
                 message.getHttpAddress(),
-                Enums.LEASE_STATE.find(message.getLease()).orElse(LeaseState.NONE),
-                message.getVoterSetVersion(),
-                message.getRenewalsList().stream().map(ReportCodec::fromProto).toList(),
-                message.getLeaving(),
-                message.getClosedForList(),
-                message.hasLeaseTerms()
-                        ? Optional.of(PolicyCodec.fromProto(message.getLeaseTerms()))
-                        : Optional.empty(),
-                message.getMayStartList().stream().map(VmId::new).toList(),
-                Times.fromProto(message.getClockAhead()),
-                message.getHighestEpoch(),
-                message.getRemembersOtherRecords(),
-                message.getQueuesStarts(),
-                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                message.hasVoters() ? PolicyCodec.fromProto(message.getVoters()) : VoterSet.NONE,
-                message.getLeaseVoterSetVersion(),
-                message.getKeepsSavedGuests(),
-                message.getTransport(),
-                message.getBrokenPathsList().stream()
-                        .map(PolicyCodec::fromProto)
-                        .toList(),
                 message.getLoginServersList(),
-                TraitsCodec.fromProto(message.getAbilities()),
-                strays,
                 message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty(),
-                message.getEnsembleSize(),
-                loads,
-                deviceFaults);
+                message.getEnsembleSize());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -19,7 +19,6 @@ import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -74,7 +73,8 @@ final class StatusProblems {
                 .forEach(problems::add);
         view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
-                .filter(report -> report.featureLevel() < view.settings().featureLevel())
+                .filter(report ->
+                        report.abilities().featureLevel() < view.settings().featureLevel())
                 .forEach(report -> problems.add(
                         "node " + report.node() + " is too old for the cluster's feature level: upgrade it"));
         view.nodes().values().forEach(node -> problems.addAll(pathProblems(node, view)));
@@ -102,7 +102,7 @@ final class StatusProblems {
     private static List<String> pathProblems(NodeView node, ClusterView view) {
         Instant lately = view.now().minus(Reports.NEXT_REPORT.multipliedBy(3).dividedBy(2));
         return node.report().filter(report -> NodeStates.isHeard(node, view.now())).stream()
-                .flatMap(report -> report.brokenPaths().stream())
+                .flatMap(report -> report.lease().brokenPaths().stream())
                 .filter(path -> view.node(path.voter())
                         .flatMap(NodeView::heard)
                         .filter(heard -> heard.at().isAfter(lately))
@@ -114,7 +114,7 @@ final class StatusProblems {
 
     private static Optional<String> clockProblem(NodeView node) {
         return node.report()
-                .map(NodeReport::clockAhead)
+                .map(said -> said.health().clockAhead())
                 .filter(ahead -> !ahead.isZero())
                 .map(ahead -> "the clock of node " + node.id() + " is "
                         + DurationText.format(

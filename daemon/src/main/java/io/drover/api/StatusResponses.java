@@ -248,17 +248,17 @@ public final class StatusResponses {
     }
 
     private static void fillReport(NodeStatus.Builder status, NodeReport report) {
-        status.setMemoryTotal(report.memoryTotal())
-                .setMemoryAvailable(Math.max(0, report.memoryAvailable()))
-                .setCpuLoad(report.cpuLoad())
-                .setCpus(report.cpus())
+        status.setMemoryTotal(report.resources().memoryTotal())
+                .setMemoryAvailable(Math.max(0, report.resources().memoryAvailable()))
+                .setCpuLoad(report.resources().cpuLoad())
+                .setCpus(report.resources().cpus())
                 .setVersion(report.version())
-                .setFeatureLevel(report.featureLevel())
-                .setLease(Enums.LEASE_STATE.toProto(report.lease()));
-        report.probes().forEach(probe -> status.addProbes(ReportCodec.toProto(probe)));
-        status.addAllClosedFor(report.closedFor())
-                .addAllShares(TraitsCodec.toProto(report.abilities().shares()))
-                .addAllSwitches(report.networks());
+                .setFeatureLevel(report.abilities().featureLevel())
+                .setLease(Enums.LEASE_STATE.toProto(report.lease().state()));
+        report.health().probes().forEach(probe -> status.addProbes(ReportCodec.toProto(probe)));
+        status.addAllClosedFor(report.health().closedFor())
+                .addAllShares(TraitsCodec.toProto(report.abilities().host().shares()))
+                .addAllSwitches(report.resources().networks());
     }
 
     private static void fillLive(NodeStatus.Builder status, LiveNode live) {

@@ -5,13 +5,17 @@ import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
+import io.drover.model.AbilityReport;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.HealthReport;
+import io.drover.model.LeaseReport;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
+import io.drover.model.ResourceReport;
 import io.drover.model.VmId;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.Moves;
@@ -265,39 +269,46 @@ final class Reporting {
                 now.incarnation,
                 ++sequence,
                 guests,
-                now.facts.memory(),
-                load.memoryFree() - self.memoryReserve() - moves.promisedMemory(keeper.memoryTaken()),
-                now.facts.cpus(),
-                load.cpuLoad(),
-                probes.get(),
-                load.networks().orElse(now.facts.networks()),
+                keeper.mayStart().stream().map(this::reported).toList(),
+                keeper.strays(),
+                new ResourceReport(
+                        now.facts.memory(),
+                        load.memoryFree() - self.memoryReserve() - moves.promisedMemory(keeper.memoryTaken()),
+                        now.facts.cpus(),
+                        load.cpuLoad(),
+                        load.networks().orElse(now.facts.networks()),
+                        guestLoads.rounded()),
+                new LeaseReport(
+                        lease.keeper().state(),
+                        Optional.of(lease.keeper().terms()),
+                        lease.keeper().voters(),
+                        lease.keeper().votersVersion(),
+                        lease.keeper().brokenPaths(),
+                        lease.localVoter().votersOnDisk(),
+                        lease.localVoter().renewals(),
+                        lease.localVoter().highestEpoch(),
+                        lease.localVoter().remembersOtherRecords()),
+                new HealthReport(
+                        probes.get(),
+                        closedFor.stream()
+                                .map(Supplier::get)
+                                .flatMap(Optional::stream)
+                                .toList(),
+                        leave.isLeaving(),
+                        lease.keeper().clockAhead(),
+                        devices.faults()),
+                new AbilityReport(
+                        keeper.abilities().withShares(shares.latest()).withLocalFolder(localRoom.latest()),
+                        FeatureLevel.NEWEST,
+                        true,
+                        !ports.moves().hasRegistrations(),
+                        now.facts.transport()),
                 self.version(),
                 self.grpcAddress(),
                 self.httpAddress(),
-                lease.keeper().state(),
-                lease.localVoter().votersOnDisk(),
-                lease.localVoter().renewals(),
-                leave.isLeaving(),
-                closedFor.stream().map(Supplier::get).flatMap(Optional::stream).toList(),
-                Optional.of(lease.keeper().terms()),
-                keeper.mayStart().stream().map(this::reported).toList(),
-                lease.keeper().clockAhead(),
-                lease.localVoter().highestEpoch(),
-                lease.localVoter().remembersOtherRecords(),
-                true,
-                FeatureLevel.NEWEST,
-                lease.keeper().voters(),
-                lease.keeper().votersVersion(),
-                !ports.moves().hasRegistrations(),
-                now.facts.transport(),
-                lease.keeper().brokenPaths(),
                 loginServers,
-                keeper.abilities().withShares(shares.latest()).withLocalFolder(localRoom.latest()),
-                keeper.strays(),
                 windows.flatMap(WindowsNode::membership),
-                ensembleSize,
-                guestLoads.rounded(),
-                devices.faults());
+                ensembleSize);
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

@@ -31,8 +31,9 @@ class ClockProblemTest {
         assertThat(problems(report)).noneMatch(problem -> problem.contains("clock"));
 
         // As it arrives at the coordinator.
-        NodeReport off = ReportCodec.fromProto(ReportCodec.toProto(
-                NodeReportBuilder.builder(report).clockAhead(ahead).build()));
+        NodeReport off = ReportCodec.fromProto(ReportCodec.toProto(NodeReportBuilder.builder(report)
+                .health(report.health().withClockAhead(ahead))
+                .build()));
 
         assertThat(problems(off))
                 .contains("the clock of node hv1 is " + text

@@ -8,6 +8,10 @@ import java.util.TreeMap;
 
 /** What the agent of a host without guests says that holds its lease, for tests to change. */
 public final class UsualReport {
+    public static final LeaseReport LEASE =
+            new LeaseReport(LeaseState.HELD, Optional.empty(), VoterSet.NONE, 0, List.of(), 1, List.of(), 0, false);
+    public static final HealthReport HEALTH = new HealthReport(List.of(), List.of(), false, Duration.ZERO, Map.of());
+
     private static final long MEMORY = 1L << 30;
 
     private UsualReport() {}
@@ -19,38 +23,17 @@ public final class UsualReport {
                 incarnation,
                 1,
                 List.of(),
-                MEMORY,
-                MEMORY,
-                4,
-                0,
                 List.of(),
-                List.of(),
+                new TreeMap<>(),
+                new ResourceReport(MEMORY, MEMORY, 4, 0, List.of(), Map.of()),
+                LEASE,
+                HEALTH,
+                new AbilityReport(HostAbilities.UNKNOWN, FeatureLevel.NEWEST, true, false, ""),
                 "test",
                 "",
                 "",
-                LeaseState.HELD,
-                1,
-                List.of(),
-                false,
                 List.of(),
                 Optional.empty(),
-                List.of(),
-                Duration.ZERO,
-                0,
-                false,
-                true,
-                FeatureLevel.NEWEST,
-                VoterSet.NONE,
-                0,
-                false,
-                "",
-                List.of(),
-                List.of(),
-                HostAbilities.UNKNOWN,
-                new TreeMap<>(),
-                Optional.empty(),
-                0,
-                Map.of(),
-                Map.of()));
+                0));
     }
 }

@@ -234,7 +234,7 @@ final class IdleSkipper {
     }
 
     private List<RenewalSeen> renewalsThen(NodeReport last, Duration ahead) {
-        return last.renewals().stream()
+        return last.lease().renewals().stream()
                 .map(seen -> cluster.isRenewing(seen.node())
                         ? seen
                         : new RenewalSeen(

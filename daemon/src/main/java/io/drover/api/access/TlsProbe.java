@@ -41,8 +41,8 @@ public final class TlsProbe {
         String closed = name(TlsMode.REQUIRE);
         return view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
-                .filter(report ->
-                        report.probes().stream().noneMatch(probe -> probe.name().equals(closed)))
+                .filter(report -> report.health().probes().stream()
+                        .noneMatch(probe -> probe.name().equals(closed)))
                 .map(report -> report.node().value())
                 .toList();
     }

@@ -121,6 +121,6 @@ public final class StorageOrders {
     }
 
     private static Optional<String> computerOf(NodeView node) {
-        return node.report().map(report -> report.abilities().computer()).filter(name -> !name.isEmpty());
+        return node.report().map(report -> report.abilities().host().computer()).filter(name -> !name.isEmpty());
     }
 }

@@ -90,8 +90,8 @@ public final class FencingRunner {
     /** Notes when this node lacks its lease, even between terms, because an outage often ends with an election. */
     void heard(NodeReport report) {
         if (report.node().equals(self)) {
-            hasHeldLease |= report.lease() == LeaseState.HELD;
-            if (hasHeldLease && report.lease() != LeaseState.HELD) {
+            hasHeldLease |= report.lease().state() == LeaseState.HELD;
+            if (hasHeldLease && report.lease().state() != LeaseState.HELD) {
                 leaseLostAt = Optional.of(loop.instant());
             }
         }

@@ -51,8 +51,9 @@ final class LatestReports {
     }
 
     private static boolean missesSomebody(NodeReport report) {
-        return report.terms()
-                .filter(terms -> RenewalSeen.isAnyMissed(report.renewals(), terms))
+        return report.lease()
+                .terms()
+                .filter(terms -> RenewalSeen.isAnyMissed(report.lease().renewals(), terms))
                 .isPresent();
     }
 
@@ -60,16 +61,17 @@ final class LatestReports {
     private static boolean saysTheSame(NodeReport one, NodeReport other) {
         return one.incarnation() == other.incarnation()
                 && one.guests().equals(other.guests())
-                && one.memoryAvailable() == other.memoryAvailable()
-                && one.lease() == other.lease()
-                && one.votersVersion() == other.votersVersion()
-                && one.isLeaving() == other.isLeaving()
+                && one.resources().memoryAvailable() == other.resources().memoryAvailable()
+                && one.lease().state() == other.lease().state()
+                && one.lease().votersVersion() == other.lease().votersVersion()
+                && one.health().isLeaving() == other.health().isLeaving()
                 && one.strays().equals(other.strays())
-                && one.health() == other.health();
+                && one.health().level() == other.health().level();
     }
 
     /** Agents that predate feature levels join a cluster whatever its level is. */
     boolean allReadStepPages() {
-        return heard.values().stream().allMatch(last -> last.report().featureLevel() >= FeatureLevel.STEP_PAGES);
+        return heard.values().stream()
+                .allMatch(last -> last.report().abilities().featureLevel() >= FeatureLevel.STEP_PAGES);
     }
 }

@@ -1,15 +1,19 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.agent.Duties;
+import io.drover.model.AbilityReport;
 import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
+import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
+import io.drover.model.LeaseReport;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
+import io.drover.model.ResourceReport;
 import io.drover.model.ShareReach;
 import io.drover.model.Vitals;
 import io.drover.model.VmId;
@@ -365,39 +369,27 @@ public final class FakeHost {
                 incarnation,
                 ++sequence,
                 said,
-                memory,
-                memory - memoryHeld(),
-                8,
-                0.1,
-                probes,
-                networks,
+                List.copyOf(toStart),
+                new TreeMap<>(),
+                new ResourceReport(memory, memory - memoryHeld(), 8, 0.1, networks, running),
+                new LeaseReport(
+                        lease.state(),
+                        Optional.of(lease.terms()),
+                        lease.voters(),
+                        lease.leaseVotersVersion(),
+                        brokenPaths,
+                        lease.votersVersion(),
+                        lease.renewals(),
+                        highestEpoch,
+                        remembersOtherRecords),
+                new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults),
+                new AbilityReport(abilities, featureLevel, queuesStarts, keepsSavedGuests, transport),
                 "test",
                 id + ":7000",
                 id + ":8000",
-                lease.state(),
-                lease.votersVersion(),
-                lease.renewals(),
-                leaving,
-                closedFor,
-                Optional.of(lease.terms()),
-                List.copyOf(toStart),
-                Duration.ZERO,
-                highestEpoch,
-                remembersOtherRecords,
-                queuesStarts,
-                featureLevel,
-                lease.voters(),
-                lease.leaseVotersVersion(),
-                keepsSavedGuests,
-                transport,
-                brokenPaths,
                 loginServers,
-                abilities,
-                new TreeMap<>(),
                 windows,
-                0,
-                running,
-                deviceFaults);
+                0);
     }
 
     /** Runs the agent for one round. */

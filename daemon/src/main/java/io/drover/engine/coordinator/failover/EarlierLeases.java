@@ -65,7 +65,8 @@ final class EarlierLeases {
 
     private static boolean mayHoldOne(NodeView node, ClusterView view) {
         boolean isCurrent = node.report()
-                .filter(report -> report.leaseVotersVersion() >= view.voters().version())
+                .filter(report ->
+                        report.lease().leaseVotersVersion() >= view.voters().version())
                 .isPresent();
         return NodeStates.isMember(node.record()) && !node.record().witness() && !isCurrent && !haveExpired(view);
     }

@@ -164,7 +164,7 @@ public final class EvidenceCollector {
                             node.id(), record.incarnation(), now, new TreeMap<>(), voters.version(), Optional.empty()));
         }
         boolean isBlank = node.heard()
-                .filter(heard -> heard.report().votersVersion() == 0)
+                .filter(heard -> heard.report().lease().votersVersion() == 0)
                 .isPresent();
         if (isBlank && votersOnDisk.getOrDefault(node.id(), 0L) > 0) {
             // Either the report predates the response or the disk was lost, so ask again.
@@ -180,7 +180,7 @@ public final class EvidenceCollector {
                 .toList();
         boolean isAnyHeld = heard.stream()
                 .flatMap(node -> node.report().stream())
-                .anyMatch(report -> report.lease() == LeaseState.HELD);
+                .anyMatch(report -> report.lease().state() == LeaseState.HELD);
         List<NodeId> without = heard.stream()
                 .filter(node -> isAnyHeld && NodeStates.isWithoutLease(node))
                 .map(NodeView::id)

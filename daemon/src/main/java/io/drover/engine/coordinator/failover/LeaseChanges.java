@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.lease.Drift;
 import io.drover.model.ClusterSettings;
 import io.drover.model.LeaseTerms;
-import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -27,7 +26,7 @@ public final class LeaseChanges {
                 .filter(node -> !NodeStates.isGone(node.record()))
                 .allMatch(node -> NodeStates.isHeard(node, view.now())
                         && node.report()
-                                .flatMap(NodeReport::terms)
+                                .flatMap(said -> said.lease().terms())
                                 .equals(Optional.of(view.settings().lease())));
     }
 

@@ -1,7 +1,6 @@
 package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.NodeReport;
 import io.drover.model.VoterSet;
 import java.util.Comparator;
 import java.util.Optional;
@@ -17,7 +16,7 @@ final class RememberedVoters {
     static Optional<Voters.Change> repair(ClusterView view) {
         return view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
-                .map(NodeReport::voters)
+                .map(said -> said.lease().voters())
                 .filter(remembered -> isUnknown(remembered, view.voters()))
                 .max(Comparator.comparingLong(VoterSet::version))
                 .map(remembered -> successor(remembered, view))

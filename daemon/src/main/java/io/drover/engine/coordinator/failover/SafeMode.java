@@ -28,7 +28,7 @@ public final class SafeMode {
         // Nodes remember their first records for good. Once that loss is accepted, only a higher epoch is news.
         Optional<NodeReport> newer = witness(view)
                 .filter(report -> policy.acceptedEpoch() == 0
-                        || report.highestEpoch() > Math.max(view.epoch(), policy.acceptedEpoch()));
+                        || report.lease().highestEpoch() > Math.max(view.epoch(), policy.acceptedEpoch()));
         if (!policy.armed() || newer.isEmpty()) {
             return false;
         }
@@ -53,8 +53,9 @@ public final class SafeMode {
         return view.nodes().values().stream()
                 .flatMap(node -> node.heard().stream())
                 .map(NodeView.Heard::report)
-                .filter(report -> report.highestEpoch() > view.epoch() || report.remembersOtherRecords())
-                .max(Comparator.comparingLong(NodeReport::highestEpoch));
+                .filter(report -> report.lease().highestEpoch() > view.epoch()
+                        || report.lease().remembersOtherRecords())
+                .max(Comparator.comparingLong(said -> said.lease().highestEpoch()));
     }
 
     /** Returns the epoch that an operator accepts by arming the cluster now. */
@@ -62,7 +63,7 @@ public final class SafeMode {
         return Math.max(
                 view.settings().failover().acceptedEpoch(),
                 witness(view)
-                        .map(report -> Math.max(view.epoch(), report.highestEpoch()))
+                        .map(report -> Math.max(view.epoch(), report.lease().highestEpoch()))
                         .orElse(0L));
     }
 }

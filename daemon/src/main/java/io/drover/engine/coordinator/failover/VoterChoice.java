@@ -6,7 +6,6 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.Phase;
 import io.drover.model.VoterSet;
 import java.util.Comparator;
@@ -110,8 +109,9 @@ public final class VoterChoice {
 
     private static boolean isLeaving(NodeId node, ClusterView view) {
         return Optional.ofNullable(view.nodes().get(node))
-                .filter(known -> known.report().filter(NodeReport::isLeaving).isPresent()
-                        || known.record().isExpectedBack(view.now()))
+                .filter(known ->
+                        known.report().filter(said -> said.health().isLeaving()).isPresent()
+                                || known.record().isExpectedBack(view.now()))
                 .isPresent();
     }
 

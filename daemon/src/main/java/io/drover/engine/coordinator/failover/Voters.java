@@ -10,7 +10,6 @@ import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -196,7 +195,7 @@ public final class Voters {
         return view.nodes().values().stream()
                 .filter(node -> NodeStates.isMember(node.record()))
                 .allMatch(node -> node.report()
-                        .map(NodeReport::voters)
+                        .map(said -> said.lease().voters())
                         .filter(used -> used.version() == 0
                                 || used.era() == view.voters().era())
                         .isPresent());

@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.HostFault;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -19,7 +18,8 @@ public final class HostFaults {
 
     public static void advance(Round round) {
         for (NodeView node : round.view().nodes().values()) {
-            for (ProbeStatus probe : node.report().map(NodeReport::probes).orElse(List.of())) {
+            for (ProbeStatus probe :
+                    node.report().map(said -> said.health().probes()).orElse(List.of())) {
                 if (probe.isLasting() || !node.record().faults().isEmpty()) {
                     follow(round, round.node(node.id()).orElseThrow(), probe);
                 }

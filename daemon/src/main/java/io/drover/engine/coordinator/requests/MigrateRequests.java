@@ -14,7 +14,6 @@ import io.drover.model.DesiredState;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -149,7 +148,7 @@ final class MigrateRequests {
         }
         boolean isOnQemu = Optional.ofNullable(view.nodes().get(placed.owner()))
                 .flatMap(NodeView::report)
-                .filter(NodeReport::runsQemu)
+                .filter(said -> said.abilities().runsQemu())
                 .isPresent();
         if (!request.storage().isEmpty() && isOnQemu && view.settings().featureLevel() < FeatureLevel.MACHINES) {
             return Optional.of(Verdicts.refused(

@@ -5,7 +5,6 @@ import io.drover.model.DiskSpec;
 import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MachineSpec;
-import io.drover.model.NodeReport;
 import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -111,6 +110,6 @@ final class NewMachines {
     private static boolean runsQemu(ClusterView view) {
         return view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
-                .anyMatch(NodeReport::runsQemu);
+                .anyMatch(said -> said.abilities().runsQemu());
     }
 }

@@ -138,7 +138,7 @@ public final class QuorumForcing {
                     ? Optional.of("has an agent that stopped cleanly, so its VMs may still run")
                     : Optional.empty();
         }
-        LeaseState lease = node.report().orElseThrow().lease();
+        LeaseState lease = node.report().orElseThrow().lease().state();
         if (lease == LeaseState.HELD || lease == LeaseState.ENDING) {
             return Optional.of("still holds a lease");
         }

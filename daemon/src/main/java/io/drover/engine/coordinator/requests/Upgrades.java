@@ -64,12 +64,14 @@ public final class Upgrades {
                     "if it is gone for good: drover node remove " + node.id()));
         }
         NodeReport report = node.report().orElseThrow();
-        if (report.featureLevel() < FeatureLevel.NEWEST) {
+        if (report.abilities().featureLevel() < FeatureLevel.NEWEST) {
             return Optional.of(Verdicts.refused(
-                    REFUSED, name + " knows only feature level " + report.featureLevel(), "upgrade it first"));
+                    REFUSED,
+                    name + " knows only feature level " + report.abilities().featureLevel(),
+                    "upgrade it first"));
         }
         // This is where a missing or outdated guard is reported.
-        return report.closedFor().stream()
+        return report.health().closedFor().stream()
                 .findFirst()
                 .map(why -> Verdicts.refused(REFUSED, name + " " + why, "drover node show " + node.id()));
     }

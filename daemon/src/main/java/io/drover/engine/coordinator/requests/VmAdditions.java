@@ -152,6 +152,7 @@ final class VmAdditions {
                 .filter(node -> vm.traits().isKnown() && node.record().fencing() == FencingState.CLEAR)
                 .filter(node -> node.report()
                         .filter(report -> report.abilities()
+                                .host()
                                 .computer()
                                 .equalsIgnoreCase(vm.traits().host()))
                         .isPresent())

@@ -103,7 +103,7 @@ final class VmRequests {
                 .filter(guest -> guest.state() == GuestState.PAUSED)
                 .isPresent();
         boolean isLeaseHeld = owner.report()
-                .filter(report -> report.lease() == LeaseState.HELD)
+                .filter(report -> report.lease().state() == LeaseState.HELD)
                 .isPresent();
         if (!NodeStates.isHeard(owner, view.now()) || (isPaused && isLeaseHeld)) {
             return Optional.empty();

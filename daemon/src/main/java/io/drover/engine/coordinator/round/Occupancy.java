@@ -153,7 +153,7 @@ final class Occupancy {
         vms.unsettledOrAbsent().forEach(vm -> others.add(vm.id()));
         view.nodes().values().stream()
                 .flatMap(node -> node.report().stream())
-                .filter(report -> report.abilities().localFolder().isPresent())
+                .filter(report -> report.abilities().host().localFolder().isPresent())
                 .flatMap(report -> report.guests().stream())
                 .filter(guest -> guest.state() == GuestState.INCOMING)
                 .forEach(guest -> others.add(guest.vm()));
@@ -243,21 +243,24 @@ final class Occupancy {
         NodeView decided = new NodeView(nodes.getOrDefault(node.id(), node.record()), node.live(), node.heard());
         Optional<String> closed = isEmptied ? Optional.of("is being evacuated") : Optional.empty();
         PlacementPolicy policy = view.settings().placement();
-        long cpus = (long) policy.cpuRatio() * report.map(NodeReport::cpus).orElse(0);
+        long cpus = (long) policy.cpuRatio()
+                * report.map(said -> said.resources().cpus()).orElse(0);
         // A busy host is avoided like one with a warning.
         boolean isBusy = view.findings().health().busy().contains(node.id());
         return new Host(
                 node.id(),
                 NodeStates.closed(decided, view).or(() -> closed),
                 HostHealth.of(decided, view).worse(isBusy ? HealthLevel.WARNING : HealthLevel.HEALTHY),
-                report.map(NodeReport::memoryTotal).orElse(0L),
-                report.map(NodeReport::memoryAvailable).orElse(0L) - load.promised,
+                report.map(said -> said.resources().memoryTotal()).orElse(0L),
+                report.map(said -> said.resources().memoryAvailable()).orElse(0L) - load.promised,
                 load.here,
                 load.leaving,
-                report.map(NodeReport::networks).orElse(List.of()),
+                report.map(said -> said.resources().networks()).orElse(List.of()),
                 cpus == 0 ? Host.ANY_CPUS : cpus - cpusOf(load.here),
                 policy.vmsPerNode(),
-                report.map(NodeReport::abilities).orElse(HostAbilities.UNKNOWN).after(load.files));
+                report.map(said -> said.abilities().host())
+                        .orElse(HostAbilities.UNKNOWN)
+                        .after(load.files));
     }
 
     private long cpusOf(Set<VmId> here) {

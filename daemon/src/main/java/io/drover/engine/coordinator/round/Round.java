@@ -9,7 +9,6 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
@@ -335,7 +334,7 @@ public final class Round {
         Set<NodeId> found = busy();
         found.removeIf(node -> Optional.ofNullable(view.nodes().get(node))
                 .flatMap(NodeView::report)
-                .filter(NodeReport::queuesStarts)
+                .filter(said -> said.abilities().queuesStarts())
                 .isPresent());
         return found;
     }

@@ -2,7 +2,6 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.model.HealthLevel;
 import io.drover.model.HostFault;
-import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.text.Words;
 import java.util.ArrayList;
@@ -53,7 +52,8 @@ public final class HostHealth {
     public static List<ProbeStatus> signals(NodeView node, HealthFindings findings) {
         List<HostFault> faults = node.record().faults();
         List<ProbeStatus> signals = new ArrayList<>();
-        for (ProbeStatus probe : node.report().map(NodeReport::probes).orElse(List.of())) {
+        for (ProbeStatus probe :
+                node.report().map(said -> said.health().probes()).orElse(List.of())) {
             if (probe.level() != HealthLevel.HEALTHY && faults.stream().noneMatch(fault -> fault.isShownBy(probe))) {
                 signals.add(probe);
             }

@@ -7,7 +7,6 @@ import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +75,8 @@ public final class NodeStates {
     /** The node is reporting, so it either gets a lease shortly or keeps reporting that it has none. */
     public static boolean isWithoutLease(NodeView node) {
         return node.report()
-                .filter(report -> report.lease() == LeaseState.NONE || report.lease() == LeaseState.GIVEN_UP)
+                .filter(report -> report.lease().state() == LeaseState.NONE
+                        || report.lease().state() == LeaseState.GIVEN_UP)
                 .isPresent();
     }
 
@@ -172,7 +172,7 @@ public final class NodeStates {
     /** Returns why the agent is declining VMs, worded to follow the node's name. */
     public static Optional<String> byItsReport(NodeView node) {
         return node.report()
-                .map(NodeReport::closedFor)
+                .map(said -> said.health().closedFor())
                 .filter(reasons -> !reasons.isEmpty())
                 .map(reasons -> String.join(", and ", reasons));
     }
@@ -226,7 +226,7 @@ public final class NodeStates {
     }
 
     private static Optional<String> withoutLease(NodeView node) {
-        return node.report().map(NodeReport::lease).flatMap(lease -> switch (lease) {
+        return node.report().map(said -> said.lease().state()).flatMap(lease -> switch (lease) {
             case HELD -> Optional.empty();
             case ENDING -> Optional.of("is about to lose its lease");
             case NONE, GIVEN_UP -> Optional.of("holds no lease");

@@ -53,7 +53,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
                     report.guests().stream()
                             .filter(guest -> guest.vitals().isAiling())
                             .toList(),
-                    report.guestLoad());
+                    report.resources().guestLoad());
         }
 
         /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
@@ -62,7 +62,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
         }
 
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
-            return report.renewals().stream().collect(Collectors.groupingBy(RenewalSeen::node));
+            return report.lease().renewals().stream().collect(Collectors.groupingBy(RenewalSeen::node));
         }
 
         private static Map<VmId, GuestReport> byName(NodeReport report) {
@@ -97,6 +97,6 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
 
     /** Returns what {@code report()} offers to VMs. */
     public HostAbilities abilities() {
-        return isReported() ? heard.orElseThrow().report().abilities() : HostAbilities.UNKNOWN;
+        return isReported() ? heard.orElseThrow().report().abilities().host() : HostAbilities.UNKNOWN;
     }
 }

@@ -119,7 +119,7 @@ public final class SignsOfLife {
                 .map(at -> !at.isAfter(lately))
                 .orElseGet(() -> view.node(self)
                         .flatMap(NodeView::report)
-                        .filter(report -> report.lease() != LeaseState.HELD)
+                        .filter(report -> report.lease().state() != LeaseState.HELD)
                         .isPresent());
     }
 

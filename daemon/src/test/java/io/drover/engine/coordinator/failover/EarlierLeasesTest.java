@@ -63,7 +63,7 @@ class EarlierLeasesTest {
         cluster.host("hv3").powerOn();
 
         cluster.until(() -> !cluster.node("hv3").mayHoldEarlierLease(), Duration.ofSeconds(10));
-        assertThat(cluster.host("hv3").report().leaseVotersVersion())
+        assertThat(cluster.host("hv3").report().lease().leaseVotersVersion())
                 .isEqualTo(cluster.voters().version());
     }
 

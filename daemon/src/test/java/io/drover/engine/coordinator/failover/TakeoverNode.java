@@ -96,10 +96,11 @@ final class TakeoverNode {
     NodeReport report() {
         return UsualReport.of(id, record.incarnation())
                 .sequence(++sequence)
-                .lease(holder.state(now()))
-                .votersVersion(voter.memory().voters().version())
-                .renewals(voter.renewals(now()))
-                .leaseVotersVersion(holder.votersVersion())
+                .lease(UsualReport.LEASE
+                        .withState(holder.state(now()))
+                        .withVotersVersion(voter.memory().voters().version())
+                        .withRenewals(voter.renewals(now()))
+                        .withLeaseVotersVersion(holder.votersVersion()))
                 .build();
     }
 }

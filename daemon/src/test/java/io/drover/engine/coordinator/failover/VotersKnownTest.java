@@ -57,7 +57,7 @@ class VotersKnownTest {
     private void reports(NodeId node, long votersVersion) {
         NodeRecord record = nodes.get(node).record();
         NodeReport report = UsualReport.of(record.id(), record.incarnation())
-                .votersVersion(votersVersion)
+                .lease(UsualReport.LEASE.withVotersVersion(votersVersion))
                 .build();
         nodes.put(
                 node,

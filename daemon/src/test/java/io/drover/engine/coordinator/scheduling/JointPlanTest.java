@@ -162,7 +162,7 @@ class JointPlanTest extends AffinityRulesFixture {
                 .contains("more than 1 VMs");
 
         with(cluster, PlacementPolicy.DEFAULTS.withCpuRatio(2));
-        int left = 2 * cluster.host("hv1").report().cpus() - 1;
+        int left = 2 * cluster.host("hv1").report().resources().cpus() - 1;
         VmSpecBuilder two = VmSpecBuilder.builder(Specs.of("two", 1));
         assertThat(cluster.refused(Requests.add(two.cpus(left + 1).build(), DesiredState.RUNNING))
                         .why())

@@ -259,7 +259,7 @@ class RandomPlansTest {
     /** A host as it will be when the request is carried out. */
     private static Host asPlanned(
             ClusterModel cluster, FakeHost host, Optional<NodeId> drained, Optional<NodeId> resumed) {
-        HealthLevel health = host.report().health();
+        HealthLevel health = host.report().health().level();
         boolean paused = cluster.nodes().get(host.id()).mode() == NodeMode.PAUSED;
         boolean closed = drained.equals(Optional.of(host.id()))
                 || (paused && !resumed.equals(Optional.of(host.id())))
@@ -272,6 +272,6 @@ class RandomPlansTest {
                 promised(cluster, host),
                 Set.of(),
                 Set.of(),
-                host.report().networks());
+                host.report().resources().networks());
     }
 }

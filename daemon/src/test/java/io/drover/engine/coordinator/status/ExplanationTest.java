@@ -155,7 +155,7 @@ class ExplanationTest extends AffinityRulesFixture {
         ClusterModel cluster = ClusterModel.of(3).off(Specs.onlyOn(Specs.of("vm1", 4), "hv1"));
         NodeView node = cluster.view().nodes().get(new NodeId("hv1"));
         NodeReport report = NodeReportBuilder.builder(node.report().orElseThrow())
-                .lease(io.drover.model.LeaseState.NONE)
+                .lease(node.report().orElseThrow().lease().withState(io.drover.model.LeaseState.NONE))
                 .build();
 
         Optional<String> remedy = Remedies.toOpen(

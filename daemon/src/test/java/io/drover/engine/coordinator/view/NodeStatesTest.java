@@ -91,7 +91,7 @@ class NodeStatesTest {
         boolean old = text.startsWith("old ");
         Duration age = Duration.parse("PT" + text.replace("old ", ""));
         NodeReport report = UsualReport.of(NODE, old ? incarnation - 1 : incarnation)
-                .probes(List.of(probes))
+                .health(UsualReport.HEALTH.withProbes(List.of(probes)))
                 .build();
         return Optional.of(new NodeView.Heard(report, NOW.minus(age)));
     }
@@ -197,7 +197,9 @@ class NodeStatesTest {
         "ENDING, UP, is about to lose its lease"
     })
     void aNodeWithoutASafeLeaseIsGivenNoVms(LeaseState lease, NodeState state, String why) {
-        NodeReport report = UsualReport.of(NODE, 1).lease(lease).build();
+        NodeReport report = UsualReport.of(NODE, 1)
+                .lease(UsualReport.LEASE.withState(lease))
+                .build();
         NodeView node = new NodeView(
                 NodeRecord.unseen(NODE, true).joined(), Optional.empty(), Optional.of(new NodeView.Heard(report, NOW)));
         ClusterView view = view(node, Duration.ofHours(1));

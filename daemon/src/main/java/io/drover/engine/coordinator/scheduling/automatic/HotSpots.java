@@ -35,8 +35,9 @@ final class HotSpots {
     static void relieve(ClusterView view, Balancer balancer, Function<NodeId, List<VmSpec>> movable) {
         for (NodeId node : of(view)) {
             NodeReport report = view.node(node).flatMap(NodeView::report).orElseThrow();
-            ToDoubleFunction<VmSpec> share = vm -> processors(view, node, vm) / Math.max(1, report.cpus());
-            double surplus = report.guestLoad() - HealthWatch.OVERLOADED;
+            ToDoubleFunction<VmSpec> share = vm ->
+                    processors(view, node, vm) / Math.max(1, report.resources().cpus());
+            double surplus = report.resources().guestLoad() - HealthWatch.OVERLOADED;
             List<VmSpec> helping = movable.apply(node).stream()
                     .filter(vm -> share.applyAsDouble(vm) >= LEAST_GAIN)
                     .sorted(Comparator.comparingDouble((VmSpec vm) -> Math.max(0, surplus - share.applyAsDouble(vm)))
@@ -46,8 +47,8 @@ final class HotSpots {
             balancer.unload(
                     node,
                     helping,
-                    "the guests of " + node + " use " + Math.round(100 * report.guestLoad())
-                            + " % of its processors; ");
+                    "the guests of " + node + " use "
+                            + Math.round(100 * report.resources().guestLoad()) + " % of its processors; ");
         }
     }
 
@@ -61,14 +62,16 @@ final class HotSpots {
         return added == 0
                 || view.node(target)
                         .flatMap(NodeView::report)
-                        .filter(report -> report.guestLoad() + added / Math.max(1, report.cpus()) <= HealthWatch.BUSY)
+                        .filter(report -> report.resources().guestLoad()
+                                        + added / Math.max(1, report.resources().cpus())
+                                <= HealthWatch.BUSY)
                         .isPresent();
     }
 
     private static double processors(ClusterView view, NodeId node, VmSpec vm) {
         return view.node(node)
                 .flatMap(NodeView::report)
-                .map(report -> report.guestLoads().getOrDefault(vm.id(), 0.0))
+                .map(report -> report.resources().guestLoads().getOrDefault(vm.id(), 0.0))
                 .orElse(0.0);
     }
 }

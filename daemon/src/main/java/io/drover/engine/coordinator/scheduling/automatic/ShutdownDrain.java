@@ -8,7 +8,6 @@ import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.Purpose;
@@ -58,7 +57,10 @@ public final class ShutdownDrain {
     private static Stream<NodeView> heard(ClusterView view, boolean isLeaving) {
         return view.nodes().values().stream()
                 .filter(node -> NodeStates.isHeard(node, view.now())
-                        && node.report().filter(NodeReport::isLeaving).isPresent() == isLeaving);
+                        && node.report()
+                                        .filter(said -> said.health().isLeaving())
+                                        .isPresent()
+                                == isLeaving);
     }
 
     private static void begin(Round round, NodeId id) {

@@ -8,7 +8,6 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
 import io.drover.model.OutsideAct;
@@ -108,7 +107,7 @@ public final class ClusterStop {
                 .node()
                 .flatMap(view::node)
                 .flatMap(NodeView::report)
-                .filter(NodeReport::isLeaving)
+                .filter(said -> said.health().isLeaving())
                 .isPresent();
     }
 

@@ -272,7 +272,7 @@ public final class MoveSteps {
     private static Optional<LocalFolder> localFolder(ClusterView view, NodeId node) {
         return view.node(node)
                 .flatMap(NodeView::report)
-                .flatMap(report -> report.abilities().localFolder());
+                .flatMap(report -> report.abilities().host().localFolder());
     }
 
     /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */

@@ -9,7 +9,6 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -85,7 +84,7 @@ public final class RestartSteps {
                 && step.source()
                         .flatMap(round.view()::node)
                         .flatMap(NodeView::report)
-                        .filter(NodeReport::keepsSavedGuests)
+                        .filter(said -> said.abilities().keepsSavedGuests())
                         .isEmpty();
     }
 

@@ -61,7 +61,7 @@ public final class StopRequests {
                 .node(node)
                 .filter(known -> NodeStates.isHeard(known, round.view().now()))
                 .flatMap(NodeView::report)
-                .filter(report -> !report.isLeaving())
+                .filter(report -> !report.health().isLeaving())
                 .isPresent();
     }
 }

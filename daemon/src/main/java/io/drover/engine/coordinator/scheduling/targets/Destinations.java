@@ -12,7 +12,6 @@ import io.drover.engine.placement.Placement;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
@@ -230,7 +229,7 @@ public final class Destinations {
 
     /** A Hyper-V host that returns after a failover still has its former VMs registered, and cannot receive them. */
     private static boolean hasStaleRegistration(NodeView node, OperationStep step) {
-        return node.report().filter(NodeReport::hasRegistrations).isPresent()
+        return node.report().filter(said -> said.abilities().hasRegistrations()).isPresent()
                 && step.kind() == MoveKind.LIVE
                 && node.guest(step.vm()).filter(guest -> !guest.isInMemory()).isPresent();
     }

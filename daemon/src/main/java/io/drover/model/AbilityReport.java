@@ -1,0 +1,24 @@
+package io.drover.model;
+
+/**
+ * What a host and its agent can do.
+ *
+ * @param featureLevel the highest {@link FeatureLevel} that the agent knows
+ * @param queuesStarts whether it limits concurrent starts to {@code failover.startsPerNode}; older agents start all
+ *     assigned VMs at once
+ * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
+ * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
+ */
+public record AbilityReport(
+        HostAbilities host, int featureLevel, boolean queuesStarts, boolean keepsSavedGuests, String transport) {
+
+    /** Whether the node runs QEMU guests, whose machines are on record. */
+    public boolean runsQemu() {
+        return transport.startsWith("qemu/");
+    }
+
+    /** Returns whether its host registers VMs whose files are on shares, as Hyper-V does. */
+    public boolean hasRegistrations() {
+        return !host.computer().isEmpty() && !keepsSavedGuests;
+    }
+}
