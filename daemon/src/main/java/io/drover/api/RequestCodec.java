@@ -12,7 +12,6 @@ import io.drover.model.AffinityRule;
 import io.drover.model.DesiredState;
 import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
 import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -28,6 +27,7 @@ import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
+import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -143,9 +143,7 @@ public final class RequestCodec {
                 NodeId.typed(message.getNode()),
                 optionalNode(message.getTarget()),
                 message.hasDeadline() ? deadline("drain", message.getDeadline()) : Optional.empty(),
-                message.getForce(),
-                message.getLeaveOthers(),
-                message.getImmovableValue() == 0 ? Immovable.FAIL : Enums.IMMOVABLE.fromProto(message.getImmovable()));
+                DrainPolicyCodec.fromRequest(message));
     }
 
     private static Request stopCluster(StopClusterRequest message) {

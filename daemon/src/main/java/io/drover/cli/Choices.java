@@ -1,11 +1,11 @@
 package io.drover.cli;
 
+import io.drover.model.Immovable;
 import io.drover.proto.v1.AffinityKind;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.DiskPlace;
 import io.drover.proto.v1.FailbackMode;
-import io.drover.proto.v1.Immovable;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RuleScope;
 import java.io.File;
@@ -46,10 +46,10 @@ final class Choices {
         @Override
         public Immovable convert(String text) {
             return switch (word(text, "fail", "run", "save", "shut-down")) {
-                case "fail" -> Immovable.IMMOVABLE_FAIL;
-                case "run" -> Immovable.IMMOVABLE_RUN;
-                case "save" -> Immovable.IMMOVABLE_SAVE;
-                case "shut-down" -> Immovable.IMMOVABLE_SHUT_DOWN;
+                case "fail" -> Immovable.FAIL;
+                case "run" -> Immovable.RUN;
+                case "save" -> Immovable.SAVE;
+                case "shut-down" -> Immovable.SHUT_DOWN;
                 default ->
                     throw new TypeConversionException("choice '" + text + "' (expected: fail, run, save or shut-down)");
             };

@@ -5,9 +5,9 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ShellCommand;
+import io.drover.model.Immovable;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.GetConfigRequest;
-import io.drover.proto.v1.Immovable;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MaintenanceStage;
 import io.drover.proto.v1.NodeState;
@@ -90,8 +90,7 @@ final class MaintenanceRun {
         /** Whether VMs that cannot leave run on until the command says that the host needs a reboot. */
         boolean stopsLate() {
             return !rebootLine.isBlank()
-                    && (staying.immovable == Immovable.IMMOVABLE_SAVE
-                            || staying.immovable == Immovable.IMMOVABLE_SHUT_DOWN);
+                    && (staying.immovable == Immovable.SAVE || staying.immovable == Immovable.SHUT_DOWN);
         }
     }
 
@@ -180,7 +179,7 @@ final class MaintenanceRun {
                 note(node + ": draining");
                 yield next(
                         node,
-                        steps.drain(node, work.stopsLate() ? Immovable.IMMOVABLE_RUN : work.staying.immovable),
+                        steps.drain(node, work.stopsLate() ? Immovable.RUN : work.staying.immovable),
                         next -> next.setStage(MaintenanceStage.MAINTENANCE_STAGE_WORKING)
                                 .setIncarnation(steps.status(node).getIncarnation()));
             }

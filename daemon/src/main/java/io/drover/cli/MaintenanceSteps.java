@@ -5,6 +5,8 @@ import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ShellCommand;
+import io.drover.model.Immovable;
+import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
@@ -14,7 +16,6 @@ import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.Immovable;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationRecord;
@@ -81,7 +82,7 @@ final class MaintenanceSteps {
     }
 
     private Set<String> staying(String node) {
-        return requestDrain(node, Immovable.IMMOVABLE_FAIL, true).getPlan().getBlockedList().stream()
+        return requestDrain(node, Immovable.FAIL, true).getPlan().getBlockedList().stream()
                 .map(BlockedMove::getVm)
                 .collect(Collectors.toSet());
     }
@@ -141,7 +142,7 @@ final class MaintenanceSteps {
         if (others.isEmpty()) {
             return Optional.empty();
         }
-        return requestDrain(node, Immovable.IMMOVABLE_FAIL, true).getPlan().getBlockedList().stream()
+        return requestDrain(node, Immovable.FAIL, true).getPlan().getBlockedList().stream()
                 .filter(blocked -> others.contains(blocked.getVm()))
                 .findFirst()
                 .map(blocked -> "it was not drained: VM " + blocked.getVm() + " would stay, because "
@@ -149,7 +150,10 @@ final class MaintenanceSteps {
     }
 
     private DrainNodeResponse requestDrain(String node, Immovable immovable, boolean isDryRun) {
-        DrainNodeRequest.Builder request = work.staying.request(node, immovable).setDeadline(Times.toProto(work.limit));
+        DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(
+                        work.staying.policy().withImmovable(immovable))
+                .setNode(node)
+                .setDeadline(Times.toProto(work.limit));
         return command.write(
                 client,
                 (stub, context) -> stub.drainNode(request.setContext(context).build()),

@@ -8,6 +8,7 @@ import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StatusView;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.proto.v1.ClearFaultsRequest;
 import io.drover.proto.v1.ClearFaultsResponse;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -113,8 +114,10 @@ final class NodeCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
-            DrainNodeRequest.Builder request =
-                    staying.request(name, staying.immovable).setTarget(target).setForce(force);
+            DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(
+                            staying.policy().withForce(force))
+                    .setNode(name)
+                    .setTarget(target);
             if (deadline != null) {
                 request.setDeadline(Quantities.toProto(deadline));
             }

@@ -17,15 +17,13 @@ import java.util.function.UnaryOperator;
  * @param reason the requester's reason; empty if not given
  * @param createdAt when it was accepted
  * @param deadline when it ends even if work remains
- * @param force whether to stop and restart VMs that cannot move live
  * @param target the requested target
  * @param failback which VMs a resume brings back
  * @param steps one per VM, in the order they are attempted
  * @param message the outcome in one sentence; empty while running
  * @param requestId shared by retries of a request; empty if the request had none
  * @param stepPages how many {@link StepPage}s hold a stored record's steps; 0 once they are merged into it
- * @param leavesOthers whether a drain completes although VMs that the cluster does not move still run on its node
- * @param immovable what a drain does with the VMs that cannot leave
+ * @param policy what a drain or an evacuation does about the VMs that do not move live
  */
 @RecordBuilder
 public record Operation(
@@ -40,7 +38,6 @@ public record Operation(
         Instant createdAt,
         Optional<Instant> deadline,
         Optional<Instant> finishedAt,
-        boolean force,
         Optional<NodeId> target,
         FailbackMode failback,
         boolean cancelRequested,
@@ -48,8 +45,7 @@ public record Operation(
         String message,
         String requestId,
         int stepPages,
-        boolean leavesOthers,
-        Immovable immovable) {
+        DrainPolicy policy) {
 
     /** The actor for the cluster's automatic actions. */
     public static final String SELF = "drover";
@@ -72,7 +68,7 @@ public record Operation(
                 .reason("")
                 .createdAt(at)
                 .failback(FailbackMode.NONE)
-                .immovable(Immovable.FAIL)
+                .policy(DrainPolicy.DEFAULT)
                 .steps(List.of())
                 .message("")
                 .requestId("");
@@ -100,7 +96,7 @@ public record Operation(
 
     /** Whether it fails if VMs that the cluster does not move still run on its node. A reboot often follows a drain. */
     public boolean mindsOthers() {
-        return kind == OperationKind.DRAIN && !isAutomatic() && !leavesOthers;
+        return kind == OperationKind.DRAIN && !isAutomatic() && !policy.leavesOthers();
     }
 
     public boolean isPastDeadline(Instant now) {

@@ -1,6 +1,5 @@
 package io.drover.transport;
 
-import io.drover.coordination.codec.EnumMapping;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.migration.Attempt;
 import io.drover.engine.migration.MigrationAction;
@@ -8,6 +7,7 @@ import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
 import io.drover.model.MoveProgress;
+import io.drover.platform.messages.EnumMapping;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Accept;
 import io.drover.proto.v1.Alive;

@@ -5,7 +5,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.Immovable;
+import io.drover.model.DrainPolicy;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -72,9 +72,7 @@ final class DrainBench extends Bench {
                                 LargeCluster.host(nodes),
                                 Optional.empty(),
                                 Optional.empty(),
-                                false,
-                                false,
-                                Immovable.FAIL),
+                                DrainPolicy.DEFAULT),
                         refusal -> {
                             if (!refusal.isEmpty()) {
                                 out().println(refusal);

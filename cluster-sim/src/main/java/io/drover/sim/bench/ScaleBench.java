@@ -3,7 +3,7 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.cli.output.Format;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.Immovable;
+import io.drover.model.DrainPolicy;
 import io.drover.model.NodeId;
 import io.drover.sim.shell.LargeCluster;
 import io.drover.sim.shell.SimCluster;
@@ -207,6 +207,6 @@ final class ScaleBench extends Bench {
     }
 
     private static Request.Drain drain(Request.Context context, NodeId host) {
-        return new Request.Drain(context, host, Optional.empty(), Optional.empty(), false, false, Immovable.FAIL);
+        return new Request.Drain(context, host, Optional.empty(), Optional.empty(), DrainPolicy.DEFAULT);
     }
 }

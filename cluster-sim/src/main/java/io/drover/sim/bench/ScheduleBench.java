@@ -4,7 +4,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
-import io.drover.model.Immovable;
+import io.drover.model.DrainPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationState;
@@ -86,9 +86,7 @@ final class ScheduleBench extends Bench {
                                 node,
                                 Optional.empty(),
                                 Optional.empty(),
-                                false,
-                                false,
-                                Immovable.FAIL),
+                                DrainPolicy.DEFAULT),
                         refusal -> {
                             if (!refusal.isEmpty()) {
                                 throw new IllegalStateException(refusal);

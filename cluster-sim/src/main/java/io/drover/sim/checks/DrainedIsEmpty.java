@@ -56,7 +56,7 @@ final class DrainedIsEmpty extends Invariant {
     private void completed(NodeId drained, Operation drain) {
         cluster.world().ensemble().truth(RecordKind.VMS).stream()
                 .filter(vm -> vm.phase().nodes().contains(drained) && isThere(vm.id(), drained))
-                .filter(vm -> drain.immovable() != Immovable.RUN
+                .filter(vm -> drain.policy().immovable() != Immovable.RUN
                         && !(vm.isParked()
                                 && !cluster.machine(drained).hypervisor().isExecuting(vm.id())))
                 // A host that shuts down takes along the VMs that may not leave it.

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
 import io.drover.model.Immovable;
 import io.drover.model.NodeId;
@@ -72,9 +73,7 @@ final class MaintenanceNight {
                 host,
                 Optional.empty(),
                 Optional.empty(),
-                false,
-                false,
-                Immovable.FAIL);
+                DrainPolicy.DEFAULT);
         return Intake.answer(view().orElseThrow(), dryRun) instanceof Verdict.Planned planned
                 ? planned.plan().blocked().stream().map(vm -> vm.vm().value()).collect(Collectors.toSet())
                 : Set.of();

@@ -9,8 +9,10 @@ import io.drover.coordination.codec.StorageCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.DesiredState;
+import io.drover.model.DrainPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Racks;
+import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -53,11 +55,10 @@ import java.util.Optional;
 public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
     public static OperatorCall<?> of(Act.Command command, RequestContext context) {
         if (command instanceof Act.Drain drain) {
-            DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder()
+            DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(
+                            DrainPolicy.DEFAULT.withForce(drain.force()).withImmovable(drain.immovable()))
                     .setNode(drain.node().value())
-                    .setTarget(orEmpty(drain.to()))
-                    .setForce(drain.force())
-                    .setImmovable(Enums.IMMOVABLE.toProto(drain.immovable()));
+                    .setTarget(orEmpty(drain.to()));
             drain.deadline().map(Times::toProto).ifPresent(request::setDeadline);
             return of(ClusterServiceGrpc.getDrainNodeMethod(), request, context);
         } else if (command instanceof Act.Resume resume) {

@@ -6,8 +6,8 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FencingState;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.sim.checks.Checks;
@@ -64,9 +64,7 @@ class LargeHostTest {
                                 LARGE,
                                 Optional.empty(),
                                 Optional.of(Duration.ofHours(1)),
-                                false,
-                                false,
-                                Immovable.FAIL),
+                                DrainPolicy.DEFAULT),
                         refusal -> {});
         for (int i = 0; i < 3; i++) {
             pass(cluster, SECOND + random.nextLong(10 * SECOND));

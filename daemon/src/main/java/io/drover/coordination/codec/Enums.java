@@ -10,7 +10,6 @@ import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
 import io.drover.model.LeaseState;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
@@ -29,6 +28,7 @@ import io.drover.model.StepState;
 import io.drover.model.Tie;
 import io.drover.model.Vitals;
 import io.drover.model.VmState;
+import io.drover.platform.messages.EnumMapping;
 import io.drover.proto.v1.VmPriority;
 
 /** Mappings between model and wire enums: first the stored ones, then those that are only reported. */
@@ -41,8 +41,6 @@ public final class Enums {
             new EnumMapping<>(RuleScope.class, io.drover.proto.v1.RuleScope.class);
     public static final EnumMapping<Maintenance.Stage, io.drover.proto.v1.MaintenanceStage> MAINTENANCE_STAGE =
             new EnumMapping<>(Maintenance.Stage.class, io.drover.proto.v1.MaintenanceStage.class);
-    public static final EnumMapping<Immovable, io.drover.proto.v1.Immovable> IMMOVABLE =
-            new EnumMapping<>(Immovable.class, io.drover.proto.v1.Immovable.class);
     public static final EnumMapping<NodeMode, io.drover.proto.v1.NodeMode> NODE_MODE =
             new EnumMapping<>(NodeMode.class, io.drover.proto.v1.NodeMode.class);
     public static final EnumMapping<DrainStatus, io.drover.proto.v1.DrainStatus> DRAIN_STATUS =

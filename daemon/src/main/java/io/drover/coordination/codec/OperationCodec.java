@@ -1,6 +1,5 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.Immovable;
 import io.drover.model.MigrationFigures;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -8,6 +7,7 @@ import io.drover.model.OperationStep;
 import io.drover.model.Purpose;
 import io.drover.model.StepPage;
 import io.drover.model.VmId;
+import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.Provenance;
@@ -28,7 +28,7 @@ public final class OperationCodec {
 
     /** Encodes an operation for the wire. */
     public static OperationRecord toProto(Operation operation) {
-        OperationRecord.Builder message = OperationRecord.newBuilder()
+        OperationRecord.Builder message = DrainPolicyCodec.toRecord(operation.policy())
                 .setId(operation.id().value())
                 .setKind(Enums.OPERATION_KIND.toProto(operation.kind()))
                 .setPurpose(Enums.PURPOSE.toProto(operation.purpose()))
@@ -38,18 +38,11 @@ public final class OperationCodec {
                 .setActor(operation.actor())
                 .setReason(operation.reason())
                 .setCreatedAt(Times.toProto(operation.createdAt()))
-                .setForce(operation.force())
                 .setTarget(IdCodec.orEmpty(operation.target()))
                 .setFailback(Enums.FAILBACK_MODE.toProto(operation.failback()))
                 .setCancelRequested(operation.cancelRequested())
                 .setMessage(operation.message())
                 .setRequestId(operation.requestId());
-        if (operation.leavesOthers()) {
-            message.setLeavesOthers(true);
-        }
-        if (operation.immovable() != Immovable.FAIL) {
-            message.setImmovable(Enums.IMMOVABLE.toProto(operation.immovable()));
-        }
         if (operation.stepPages() > 0) {
             message.setStepPages(operation.stepPages());
         }
@@ -73,7 +66,6 @@ public final class OperationCodec {
                 Times.fromProto(message.getCreatedAt()),
                 message.hasDeadline() ? Optional.of(Times.fromProto(message.getDeadline())) : Optional.empty(),
                 message.hasFinishedAt() ? Optional.of(Times.fromProto(message.getFinishedAt())) : Optional.empty(),
-                message.getForce(),
                 IdCodec.node(message.getTarget()),
                 Enums.FAILBACK_MODE.fromProto(message.getFailback()),
                 message.getCancelRequested(),
@@ -81,8 +73,7 @@ public final class OperationCodec {
                 message.getMessage(),
                 message.getRequestId(),
                 message.getStepPages(),
-                message.getLeavesOthers(),
-                Enums.IMMOVABLE.find(message.getImmovable()).orElse(Immovable.FAIL));
+                DrainPolicyCodec.fromRecord(message));
     }
 
     /** Infers a purpose that an earlier version did not store, or that only a later version knows. */

@@ -21,6 +21,7 @@ import io.drover.model.Purpose;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.VmState;
+import io.drover.platform.messages.EnumMapping;
 import org.junit.jupiter.api.Test;
 
 class EnumsTest {

@@ -9,6 +9,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DesiredState;
 import io.drover.model.DiskSpec;
+import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.FailoverPolicy;
@@ -285,7 +286,6 @@ final class Samples {
                 AT,
                 Optional.of(AT.plusSeconds(60)),
                 Optional.of(AT.plusSeconds(50)),
-                true,
                 Optional.of(HV2),
                 FailbackMode.NONE,
                 true,
@@ -293,8 +293,7 @@ final class Samples {
                 "1 VM is left",
                 "request-1",
                 2,
-                true,
-                Immovable.SAVE);
+                new DrainPolicy(true, true, Immovable.SAVE));
     }
 
     static Operation bareOperation() {
@@ -310,7 +309,6 @@ final class Samples {
                 AT,
                 Optional.empty(),
                 Optional.empty(),
-                false,
                 Optional.empty(),
                 FailbackMode.POLICY,
                 false,
@@ -318,8 +316,7 @@ final class Samples {
                 "",
                 "",
                 0,
-                false,
-                Immovable.FAIL);
+                DrainPolicy.DEFAULT);
     }
 
     private static OperationStep step() {

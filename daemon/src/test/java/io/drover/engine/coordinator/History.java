@@ -7,10 +7,10 @@ import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.DesiredState;
+import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -304,7 +304,7 @@ final class History {
         Optional<Duration> deadline =
                 chance(0.3) ? Optional.of(Duration.ofSeconds(1 + random.nextInt(30))) : Optional.empty();
         return new Request.Drain(
-                Requests.ADMIN, new NodeId(host), target, deadline, chance(0.5), false, Immovable.FAIL);
+                Requests.ADMIN, new NodeId(host), target, deadline, DrainPolicy.DEFAULT.withForce(chance(0.5)));
     }
 
     private Request cancel() {

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.DesiredState;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
@@ -26,43 +27,39 @@ public final class Requests {
     }
 
     public static Request.Drain drain(String node) {
-        return new Request.Drain(
-                ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), false, false, Immovable.FAIL);
+        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), DrainPolicy.DEFAULT);
     }
 
     public static Request.Drain drain(String node, Immovable immovable) {
-        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), false, false, immovable);
+        return new Request.Drain(
+                ADMIN,
+                new NodeId(node),
+                Optional.empty(),
+                Optional.empty(),
+                DrainPolicy.DEFAULT.withImmovable(immovable));
     }
 
     public static Request.Drain drainTo(String node, String target) {
         return new Request.Drain(
-                ADMIN,
-                new NodeId(node),
-                Optional.of(new NodeId(target)),
-                Optional.empty(),
-                false,
-                false,
-                Immovable.FAIL);
+                ADMIN, new NodeId(node), Optional.of(new NodeId(target)), Optional.empty(), DrainPolicy.DEFAULT);
     }
 
     public static Request.Drain drainWithin(String node, Duration deadline) {
-        return new Request.Drain(
-                ADMIN, new NodeId(node), Optional.empty(), Optional.of(deadline), false, false, Immovable.FAIL);
+        return new Request.Drain(ADMIN, new NodeId(node), Optional.empty(), Optional.of(deadline), DrainPolicy.DEFAULT);
     }
 
     public static Request.Drain forcedDrain(String node) {
         return new Request.Drain(
-                ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), true, false, Immovable.FAIL);
+                ADMIN, new NodeId(node), Optional.empty(), Optional.empty(), DrainPolicy.DEFAULT.withForce(true));
     }
 
     public static Request.Drain forced(Request.Drain drain) {
         return new Request.Drain(
-                drain.context(), drain.node(), drain.target(), drain.deadline(), true, false, Immovable.FAIL);
+                drain.context(), drain.node(), drain.target(), drain.deadline(), DrainPolicy.DEFAULT.withForce(true));
     }
 
     public static Request.Drain as(Request.Context context, Request.Drain drain) {
-        return new Request.Drain(
-                context, drain.node(), drain.target(), drain.deadline(), drain.force(), false, Immovable.FAIL);
+        return new Request.Drain(context, drain.node(), drain.target(), drain.deadline(), drain.policy());
     }
 
     public static Request.Resume resume(String node, FailbackMode mode) {

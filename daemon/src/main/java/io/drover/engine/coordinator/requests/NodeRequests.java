@@ -52,7 +52,7 @@ final class NodeRequests {
         String what = "node '" + request.node() + "' is not drained";
         Optional<Verdict> refusal = Verdicts.unlessRunning(view, what)
                 .or(() -> refusal(view, request, found.get(), what))
-                .or(() -> request.immovable() == Immovable.FAIL
+                .or(() -> request.policy().immovable() == Immovable.FAIL
                         ? Optional.empty()
                         : Verdicts.unlessPlannedStops(view, what));
         if (refusal.isPresent()) {
@@ -61,10 +61,8 @@ final class NodeRequests {
         Round round = new Round(view);
         Operation operation = operation(view, OperationKind.DRAIN, request.node(), request.context())
                 .deadline(request.deadline().map(view.now()::plus))
-                .force(request.force())
                 .target(request.target())
-                .leavesOthers(request.leavesOthers())
-                .immovable(request.immovable())
+                .policy(request.policy())
                 .build();
         NodeRecord paused = found.get()
                 .record()

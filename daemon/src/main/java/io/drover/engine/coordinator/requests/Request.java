@@ -2,8 +2,8 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -34,19 +34,8 @@ public sealed interface Request {
      */
     record Context(String actor, String reason, boolean dryRun, String requestId) {}
 
-    /**
-     * Pause a node and move its VMs away.
-     *
-     * @param leavesOthers see {@link io.drover.model.Operation#leavesOthers}
-     */
-    record Drain(
-            Context context,
-            NodeId node,
-            Optional<NodeId> target,
-            Optional<Duration> deadline,
-            boolean force,
-            boolean leavesOthers,
-            Immovable immovable)
+    /** Pause a node and move its VMs away. */
+    record Drain(Context context, NodeId node, Optional<NodeId> target, Optional<Duration> deadline, DrainPolicy policy)
             implements Request {}
 
     /** Return a node to service. */

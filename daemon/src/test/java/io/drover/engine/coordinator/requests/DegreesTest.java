@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.Care;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.Immovable;
@@ -104,7 +105,11 @@ class DegreesTest {
                 .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
 
         Request again = new Request.Drain(
-                Requests.ADMIN, new NodeId("hv1"), Optional.empty(), Optional.empty(), false, true, Immovable.FAIL);
+                Requests.ADMIN,
+                new NodeId("hv1"),
+                Optional.empty(),
+                Optional.empty(),
+                new DrainPolicy(false, true, Immovable.FAIL));
         assertThat(cluster.end(cluster.begin(again)).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
     }

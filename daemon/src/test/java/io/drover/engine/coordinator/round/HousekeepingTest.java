@@ -8,10 +8,10 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ClusterSettingsBuilder;
+import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
-import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -44,7 +44,6 @@ class HousekeepingTest {
                 at,
                 Optional.empty(),
                 Optional.of(at),
-                false,
                 Optional.empty(),
                 FailbackMode.NONE,
                 false,
@@ -52,8 +51,7 @@ class HousekeepingTest {
                 "1 of 1 moved",
                 "",
                 0,
-                false,
-                Immovable.FAIL);
+                DrainPolicy.DEFAULT);
     }
 
     private static boolean touchesOperation(Proposal proposal) {

@@ -12,11 +12,11 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
+import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -172,7 +172,7 @@ class RandomPlansTest {
         NodeId id = new NodeId(node);
         Optional<NodeId> target = random.nextInt(4) == 0 ? Optional.of(new NodeId(any(random))) : Optional.empty();
         Request.Drain drain = new Request.Drain(
-                Requests.DRY_RUN, id, target, Optional.empty(), random.nextBoolean(), false, Immovable.FAIL);
+                Requests.DRY_RUN, id, target, Optional.empty(), DrainPolicy.DEFAULT.withForce(random.nextBoolean()));
         check(cluster, cluster.ask(drain), Optional.of(id), Optional.empty(), target);
         check(
                 cluster,

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
@@ -142,7 +143,11 @@ class WindowsDrainsTest {
         report(WindowsCluster.unknown("HV1", "error 1753"));
 
         OperationId drain = cluster.begin(new Request.Drain(
-                Requests.ADMIN, HV1, Optional.empty(), Optional.empty(), false, leavesOthers, Immovable.FAIL));
+                Requests.ADMIN,
+                HV1,
+                Optional.empty(),
+                Optional.empty(),
+                new DrainPolicy(false, leavesOthers, Immovable.FAIL)));
 
         assertThat(cluster.ticks(20).operation(drain).state()).isEqualTo(OperationState.RUNNING);
         assertThat(order()).isEmpty();

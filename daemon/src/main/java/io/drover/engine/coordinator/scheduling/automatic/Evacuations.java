@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
+import io.drover.model.DrainPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
 import io.drover.model.HealthPolicy;
@@ -62,7 +63,11 @@ public final class Evacuations {
             if (cause.isPresent()) {
                 boolean restarts = isAtLastStep(node, view);
                 if (restarts) {
-                    cancel(round, node.id(), operation -> !operation.force(), "has no more time for live migrations");
+                    cancel(
+                            round,
+                            node.id(),
+                            operation -> !operation.policy().force(),
+                            "has no more time for live migrations");
                 }
                 begin(round, node.id(), cause.get(), restarts);
             } else if (isWell(node, view)) {
@@ -104,7 +109,7 @@ public final class Evacuations {
                         round.view().now())
                 .node(node)
                 .reason(why)
-                .force(restarts)
+                .policy(DrainPolicy.DEFAULT.withForce(restarts))
                 .build();
         round.put(
                 evacuation,
@@ -143,7 +148,7 @@ public final class Evacuations {
         Instant now = round.view().now();
         List<Operation> recent = round.operations().stream()
                 .filter(operation -> operation.kind() == OperationKind.EVACUATE
-                        && (!restarts || operation.force())
+                        && (!restarts || operation.policy().force())
                         && operation
                                 .finishedAt()
                                 .filter(end -> Duration.between(end, now).compareTo(MEMORY) <= 0)

@@ -78,10 +78,10 @@ public final class MovePreview {
         List<Plan.Blocked> all = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Plan.Blocked vm : plan.blocked()) {
-            if (operation.immovable() == Immovable.FAIL) {
+            if (operation.policy().immovable() == Immovable.FAIL) {
                 all.add(vm);
             } else {
-                notes.add(vm.vm() + " " + operation.immovable().outcome(node) + ", because it cannot leave: "
+                notes.add(vm.vm() + " " + operation.policy().immovable().outcome(node) + ", because it cannot leave: "
                         + vm.reason());
             }
         }

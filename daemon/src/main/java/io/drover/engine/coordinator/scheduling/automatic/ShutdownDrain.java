@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -115,7 +116,7 @@ public final class ShutdownDrain {
                         round.view().now())
                 .node(node)
                 .reason(WHY)
-                .force(true)
+                .policy(DrainPolicy.DEFAULT.withForce(true))
                 .build();
     }
 

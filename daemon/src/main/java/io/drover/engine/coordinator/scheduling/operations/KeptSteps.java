@@ -28,7 +28,7 @@ final class KeptSteps {
 
     /** Turns the failed steps of a drain that has nothing else to do into steps that keep their VMs. */
     static Operation begin(Round round, Operation drain) {
-        if (drain.immovable() == Immovable.FAIL
+        if (drain.policy().immovable() == Immovable.FAIL
                 || drain.steps().stream().anyMatch(step -> !step.state().isFinal())) {
             return drain;
         }
@@ -44,12 +44,12 @@ final class KeptSteps {
     private static OperationStep begin(Round round, Operation drain, OperationStep step, VmRecord vm) {
         NodeId node = drain.node().orElseThrow();
         Instant now = round.view().now();
-        String text = drain.immovable().outcome(node) + ", because it cannot leave: " + step.message();
+        String text = drain.policy().immovable().outcome(node) + ", because it cannot leave: " + step.message();
         OperationStep kept = step.by(MoveKind.RESTART).begun(node, now).saying(text, "");
-        if (drain.immovable() == Immovable.RUN) {
+        if (drain.policy().immovable() == Immovable.RUN) {
             return kept.ended(StepState.DONE, now, text, "", Optional.empty());
         }
-        VmRecord asked = drain.immovable() == Immovable.SAVE
+        VmRecord asked = drain.policy().immovable() == Immovable.SAVE
                 ? vm.withStopRequest(new StopRequest(drain.id(), StopRequest.Way.PARK))
                 : vm.withStopRequest(StopRequest.of(drain.id(), false)).withDrainedFrom(Optional.of(node));
         if (vm.desired() == DesiredState.RUNNING) {
@@ -76,7 +76,7 @@ final class KeptSteps {
         return step.ended(
                 StepState.FAILED,
                 now,
-                drain.immovable() == Immovable.SAVE ? "it was not saved" : "it has not shut down",
+                drain.policy().immovable() == Immovable.SAVE ? "it was not saved" : "it has not shut down",
                 "drover events --vm " + vm.id().argument(),
                 Optional.empty());
     }

@@ -128,7 +128,8 @@ public final class Operations {
 
     /** Returns whether nothing has been running or able to start for long enough to give up. */
     private static boolean isStuck(Round round, Operation operation) {
-        boolean waitsForDeadline = operation.deadline().isPresent() && operation.immovable() == Immovable.FAIL;
+        boolean waitsForDeadline =
+                operation.deadline().isPresent() && operation.policy().immovable() == Immovable.FAIL;
         if (waitsForDeadline || operation.kind() == OperationKind.START) {
             return false;
         }

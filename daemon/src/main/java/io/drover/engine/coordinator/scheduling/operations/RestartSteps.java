@@ -75,7 +75,7 @@ public final class RestartSteps {
         if (operation.isAutomatic()) {
             return operation.isForShutdown() ? ", because its host is shutting down" : ", because its host is failing";
         }
-        return operation.force() ? ", as forced" : ", as requested";
+        return operation.policy().force() ? ", as forced" : ", as requested";
     }
 
     /** Returns whether a move keeps the guest's memory. A quick one does not on every hypervisor. */

@@ -173,7 +173,7 @@ public final class WindowsDrains {
         if (view.now().isBefore(since.plus(PATIENCE))) {
             return new Progress.Pending();
         }
-        return operation.leavesOthers()
+        return operation.policy().leavesOthers()
                 ? new Progress.Done()
                 : new Progress.Failed("the Windows cluster does not answer (" + why + "); see: Get-ClusterNode");
     }

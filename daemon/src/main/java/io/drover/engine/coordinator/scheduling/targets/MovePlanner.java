@@ -89,7 +89,7 @@ public final class MovePlanner {
 
     public static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return operation.emptiesNode()
-                ? Destinations.tied(round, vm, source, operation.force())
+                ? Destinations.tied(round, vm, source, operation.policy().force())
                         .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
                 : Optional.empty();
     }
@@ -308,14 +308,16 @@ public final class MovePlanner {
         if (operation.isForShutdown()) {
             return OperationStep.queued(vm.id(), ShutdownRules.kind(view, vm), source);
         }
-        boolean isLastStep = operation.force() && operation.purpose() == Purpose.FAILING_HOST;
+        boolean isLastStep = operation.policy().force() && operation.purpose() == Purpose.FAILING_HOST;
         if (isLastStep && vm.spec().failsOver()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
         if (vm.spec().leavesLive()) {
             return OperationStep.queued(vm.id(), MoveKind.LIVE, source);
         }
-        if (operation.force() && !isLastStep && vm.spec().traits().pin().isEmpty()) {
+        if (operation.policy().force()
+                && !isLastStep
+                && vm.spec().traits().pin().isEmpty()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")

@@ -1,4 +1,4 @@
-package io.drover.coordination.codec;
+package io.drover.platform.messages;
 
 import java.util.EnumMap;
 import java.util.Map;
