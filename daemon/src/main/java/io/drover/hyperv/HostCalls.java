@@ -24,6 +24,15 @@ import org.slf4j.LoggerFactory;
 
 /** Makes calls to one host. Enumerations are retried once after a broken response; methods never are. */
 final class HostCalls {
+    /** Asks {@link #endJob} for a clean stop. */
+    static final int TERMINATE = 4;
+
+    /** Asks {@link #endJob} for a stop at once. */
+    static final int KILL = 5;
+
+    /** How long to wait for a job to stop cleanly. */
+    static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
     private static final Logger LOG = LoggerFactory.getLogger(HostCalls.class);
     static final Duration CALL = Duration.ofSeconds(20);
 

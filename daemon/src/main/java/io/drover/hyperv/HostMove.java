@@ -21,12 +21,6 @@ import org.slf4j.LoggerFactory;
  * Subclasses determine the outcome by inspecting the VM.
  */
 abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permits HypervSending, StorageMoving {
-    static final int TERMINATE = 4;
-    static final int KILL = 5;
-
-    /** How long to wait for a job to stop cleanly. */
-    static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
-
     private static final Logger LOG = LoggerFactory.getLogger(HostMove.class);
     private static final Duration CHECK = Duration.ofMinutes(2);
     private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
@@ -48,7 +42,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     /** The host services that a move needs. */
     record Source(
-            HypervHypervisor host,
+            LocalVms host,
             HostCalls calls,
             Registration registration,
             Connections connections,
@@ -199,7 +193,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     /** Waits for the job to appear after a lost response, since the host may still start the move. */
     private Runnable followWithoutJob() {
-        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
         while (System.nanoTime() < end && !hasLeft()) {
             Optional<CimReference> job = ownJob();
             if (job.isPresent()) {
@@ -271,12 +265,12 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         if ((!isCancelled && !isTooLate) || !view.isCancellable()) {
             return;
         }
-        boolean isKill = isEndAsked && now - endAskedAt > STOP_TIMEOUT.toNanos();
+        boolean isKill = isEndAsked && now - endAskedAt > HostCalls.STOP_TIMEOUT.toNanos();
         if (isKill) {
-            boolean unused = source.calls().endJob(job, KILL);
+            boolean unused = source.calls().endJob(job, HostCalls.KILL);
         } else if (!isEndAsked) {
             endAskedAt = now;
-            isEndAsked = source.calls().endJob(job, TERMINATE);
+            isEndAsked = source.calls().endJob(job, HostCalls.TERMINATE);
         }
     }
 

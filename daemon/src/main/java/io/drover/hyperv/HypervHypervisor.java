@@ -37,7 +37,7 @@ import java.util.function.Supplier;
  * that it is tracked by identifier, even if renamed. VMs whose names are not valid cluster names are not reported.
  * Registrations are never destroyed here, because that would delete files another host may be using.
  */
-public final class HypervHypervisor implements Hypervisor {
+public final class HypervHypervisor implements Hypervisor, LocalVms {
     private static final double PERCENT = 100;
 
     private final HostCalls calls;
@@ -257,13 +257,13 @@ public final class HypervHypervisor implements Hypervisor {
         return system.state() == GuestState.OFF && ran.contains(system.guid());
     }
 
-    /** Finds a local VM by its identifier if known, otherwise by name. */
-    Optional<SystemFacts> find(VmId vm) {
+    @Override
+    public Optional<SystemFacts> find(VmId vm) {
         return Inventory.find(inventory.systems(), vm, guids.getOrDefault(vm, ""));
     }
 
-    /** Finds a VM previously seen here, ignoring others with the same name. */
-    Optional<SystemFacts> find(VmId vm, String guid) {
+    @Override
+    public Optional<SystemFacts> find(VmId vm, String guid) {
         return Inventory.find(inventory.systems(), vm, guid);
     }
 
@@ -300,8 +300,8 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Finds the VM for a specification. Both name and identifier must match. */
-    Optional<SystemFacts> find(VmSpec vm) {
+    @Override
+    public Optional<SystemFacts> find(VmSpec vm) {
         String guid = vm.hypervisorId().toUpperCase(Locale.ROOT);
         Optional<SystemFacts> found = Inventory.find(inventory.systems(), vm.id(), guid);
         if (found.filter(system -> !system.name().equals(vm.id().value())).isPresent()) {
@@ -325,7 +325,7 @@ public final class HypervHypervisor implements Hypervisor {
             return;
         }
         if (now.filter(found -> isStorageAway(vm, found)).isPresent()) {
-            throw storageAway("start", vm.id());
+            throw VmFailures.storageAway("start", vm.id());
         }
         if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
             // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
@@ -333,7 +333,7 @@ public final class HypervHypervisor implements Hypervisor {
                     "cannot start VM '" + vm.id() + "' yet: its registration has just come, and it is saved");
         }
         if (state != GuestState.OFF) {
-            throw refused("start", vm.id(), "it is " + state, "resume or restore it, or stop it first");
+            throw VmFailures.refused("start", vm.id(), "it is " + state, "resume or restore it, or stop it first");
         }
         checkMemory(vm);
         if (now.isEmpty()) {
@@ -342,7 +342,7 @@ public final class HypervHypervisor implements Hypervisor {
                     () -> registration.hasPlanned(vm.id(), vm.hypervisorId()),
                     () -> registration.register(vm));
         }
-        SystemFacts here = find(vm).orElseThrow(() -> noSuchGuest("start", vm.id()));
+        SystemFacts here = find(vm).orElseThrow(() -> VmFailures.noSuchGuest("start", vm.id()));
         keepFromStartingByItself(vm, here);
         if (now.isPresent() && !here.isStorageLost()) {
             new MacAddresses(calls).keep(vm.id(), here.guid());
@@ -356,8 +356,8 @@ public final class HypervHypervisor implements Hypervisor {
         expected.arrived(vm.id());
     }
 
-    /** A stale registration also counts as having lost its storage, but the host finds the VM's disks. */
-    boolean isStorageAway(VmSpec vm, SystemFacts here) {
+    @Override
+    public boolean isStorageAway(VmSpec vm, SystemFacts here) {
         return here.isStorageLost()
                 && (here.hasCriticalIo()
                         || !vm.disks().stream().map(DiskSpec::path).allMatch(diskReach::finds));
@@ -370,13 +370,13 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Throws if a registration with the VM's identifier is a replica, or has files of its own. */
-    void refuseCopy(String act, VmSpec vm, SystemFacts here) {
+    @Override
+    public void refuseCopy(String act, VmSpec vm, SystemFacts here) {
         Optional<String> other = vm.definition().isEmpty() || here.hasMemory()
                 ? Optional.empty()
                 : definitions.now(here.guid()).filter(path -> !path.equalsIgnoreCase(vm.definition()));
         if (here.isReplica() || other.isPresent()) {
-            throw refused(
+            throw VmFailures.refused(
                     act,
                     vm.id(),
                     "this host has "
@@ -386,13 +386,14 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Announces a registration from another host; see {@link LiveMigration#expect}. */
-    void expect(VmSpec vm) {
+    @Override
+    public void expect(VmSpec vm) {
         know(vm);
         expected.expect(vm.id());
     }
 
-    void checkMemory(VmSpec vm) {
+    @Override
+    public void checkMemory(VmSpec vm) {
         long free = capacity.memoryFree();
         if (vm.memory() > free) {
             throw new HypervisorException(
@@ -404,7 +405,7 @@ public final class HypervHypervisor implements Hypervisor {
 
     @Override
     public void control(VmId vm, GuestControl action) {
-        Supplier<SystemFacts> now = () -> find(vm).orElseThrow(() -> noSuchGuest(action.name(), vm));
+        Supplier<SystemFacts> now = () -> find(vm).orElseThrow(() -> VmFailures.noSuchGuest(action.name(), vm));
         switch (action) {
             case PAUSE -> pauseAll(vm);
             case RESUME -> execution.resume(vm, now.get());
@@ -418,7 +419,7 @@ public final class HypervHypervisor implements Hypervisor {
         List<SystemFacts> here =
                 bearing(vm).stream().filter(SystemFacts::hasMemory).toList();
         if (here.isEmpty()) {
-            throw noSuchGuest("PAUSE", vm);
+            throw VmFailures.noSuchGuest("PAUSE", vm);
         }
         here.forEach(each -> execution.pause(vm, each));
     }
@@ -437,7 +438,7 @@ public final class HypervHypervisor implements Hypervisor {
     public void forget(VmId vm) {
         Optional<SystemFacts> now = find(vm);
         if (now.filter(SystemFacts::hasMemory).isPresent()) {
-            throw refused("forget", vm, "it is " + now.get().state(), "stop it first");
+            throw VmFailures.refused("forget", vm, "it is " + now.get().state(), "stop it first");
         }
         migration.awaitNoMore(vm);
         String guid = now.map(SystemFacts::guid).orElse(guids.getOrDefault(vm, ""));
@@ -451,8 +452,8 @@ public final class HypervHypervisor implements Hypervisor {
         }
     }
 
-    /** Records the identifier of an incoming VM. */
-    void know(VmSpec vm) {
+    @Override
+    public void know(VmSpec vm) {
         learn(vm);
         forgotten.remove(vm.id());
     }
@@ -465,24 +466,6 @@ public final class HypervHypervisor implements Hypervisor {
     @Override
     public LiveMigration migration() {
         return migration;
-    }
-
-    static HypervisorException refused(String act, VmId vm, String why, String remedy) {
-        return new HypervisorException(Kind.REFUSED, "cannot " + act + " VM '" + vm + "': " + why, remedy);
-    }
-
-    static HypervisorException storageAway(String act, VmId vm) {
-        return new HypervisorException(
-                Kind.STORAGE_AWAY,
-                "cannot " + act + " VM '" + vm + "': " + HypervProblem.STORAGE.cause(),
-                HypervProblem.STORAGE.remedy());
-    }
-
-    static HypervisorException noSuchGuest(String act, VmId vm) {
-        return new HypervisorException(
-                Kind.NO_SUCH_GUEST,
-                "cannot " + act + " VM '" + vm + "': it does not run on this host",
-                "start it, or look for it on the other hosts");
     }
 
     @Override

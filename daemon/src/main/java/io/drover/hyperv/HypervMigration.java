@@ -42,7 +42,7 @@ final class HypervMigration implements LiveMigration {
     /** OperationalStatus of a VM whose files are being moved, first and second phase. */
     private static final Set<Integer> STORAGE_MOVING = Set.of(32778, 32779);
 
-    private final HypervHypervisor host;
+    private final LocalVms host;
     private final HostCalls calls;
     private final Registration registration;
     private final Connections connections;
@@ -54,7 +54,7 @@ final class HypervMigration implements LiveMigration {
     private final Map<VmId, VmSpec> awaited = new ConcurrentHashMap<>();
 
     HypervMigration(
-            HypervHypervisor host,
+            LocalVms host,
             HostCalls calls,
             Registration registration,
             Connections connections,
@@ -116,11 +116,11 @@ final class HypervMigration implements LiveMigration {
     @Override
     public Incoming receive(VmSpec vm) {
         if (awaited.containsKey(vm.id())) {
-            throw HypervHypervisor.refused("receive", vm.id(), "it is awaited already", "discard that copy first");
+            throw VmFailures.refused("receive", vm.id(), "it is awaited already", "discard that copy first");
         }
         Optional<SystemFacts> here = host.find(vm);
         if (here.isPresent()) {
-            throw HypervHypervisor.refused(
+            throw VmFailures.refused(
                     "receive",
                     vm.id(),
                     "it is registered here and " + here.get().state(),
@@ -140,7 +140,7 @@ final class HypervMigration implements LiveMigration {
     private void checkSwitches(VmSpec vm) {
         Set<String> missing = connections.missing(vm);
         if (!missing.isEmpty()) {
-            throw HypervHypervisor.refused(
+            throw VmFailures.refused(
                     "receive",
                     vm.id(),
                     "this host has no switch " + String.join(", ", missing),
@@ -187,7 +187,7 @@ final class HypervMigration implements LiveMigration {
     @Override
     public void fit(VmSpec vm) {
         if (!awaited.containsKey(vm.id())) {
-            throw HypervHypervisor.refused("fit", vm.id(), "it is not awaited here", "start the move again");
+            throw VmFailures.refused("fit", vm.id(), "it is not awaited here", "start the move again");
         }
         registration.connectPlanned(vm.id(), vm.hypervisorId());
     }
@@ -209,10 +209,9 @@ final class HypervMigration implements LiveMigration {
         Endpoint target = Endpoint.parse(vm, endpoint);
         SystemFacts now = host.find(vm)
                 .filter(SystemFacts::hasMemory)
-                .orElseThrow(
-                        () -> HypervHypervisor.refused("send", vm, "it does not run here", "send a guest that runs"));
+                .orElseThrow(() -> VmFailures.refused("send", vm, "it does not run here", "send a guest that runs"));
         if (isUnderWay(vm) || now.isMigrating()) {
-            throw HypervHypervisor.refused("send", vm, "it is being sent already", "wait for that to finish");
+            throw VmFailures.refused("send", vm, "it is being sent already", "wait for that to finish");
         }
         return begin(vm, new HypervSending(source(), vm, now, target, options, listener));
     }
@@ -221,11 +220,10 @@ final class HypervMigration implements LiveMigration {
     public Outgoing moveStorage(VmId vm, StoragePlan plan, Duration timeout, StorageListener listener) {
         SystemFacts now = host.find(vm)
                 .filter(SystemFacts::hasMemory)
-                .orElseThrow(() -> HypervHypervisor.refused(
+                .orElseThrow(() -> VmFailures.refused(
                         "move the files of", vm, "it does not run here", "start it, or move them by hand"));
         if (now.isMigrating() || isUnderWay(vm)) {
-            throw HypervHypervisor.refused(
-                    "move the files of", vm, "it is being moved already", "wait for that to finish");
+            throw VmFailures.refused("move the files of", vm, "it is being moved already", "wait for that to finish");
         }
         checkStorageSlot(vm);
         definitions.forget(now.guid());
@@ -262,7 +260,7 @@ final class HypervMigration implements LiveMigration {
             return;
         }
         long end = System.nanoTime() + ENDING.toNanos();
-        long killAt = System.nanoTime() + HostMove.STOP_TIMEOUT.toNanos();
+        long killAt = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
         while (true) {
             List<CimReference> jobs = jobs(now.get().guid());
             boolean isMoving = host.find(vm, now.get().guid())
@@ -271,7 +269,7 @@ final class HypervMigration implements LiveMigration {
             if (jobs.isEmpty() && !isMoving && !isUnderWay(vm)) {
                 return;
             }
-            int how = System.nanoTime() > killAt ? HostMove.KILL : HostMove.TERMINATE;
+            int how = System.nanoTime() > killAt ? HostCalls.KILL : HostCalls.TERMINATE;
             for (CimReference job : jobs) {
                 boolean unused = calls.endJob(job, how);
             }

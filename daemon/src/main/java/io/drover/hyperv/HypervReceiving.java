@@ -16,7 +16,7 @@ final class HypervReceiving implements LiveMigration.Incoming {
     /** How long an incoming VM may be absent, since its source checks the move first. */
     private static final Duration ABSENCE = Duration.ofSeconds(15);
 
-    private final HypervHypervisor host;
+    private final LocalVms host;
     private final Registration registration;
     private final VmSpec vm;
     private final String endpoint;
@@ -27,7 +27,7 @@ final class HypervReceiving implements LiveMigration.Incoming {
      *
      * @param onOver called when the VM is no longer expected
      */
-    HypervReceiving(HypervHypervisor host, Registration registration, VmSpec vm, String endpoint, Runnable onOver) {
+    HypervReceiving(LocalVms host, Registration registration, VmSpec vm, String endpoint, Runnable onOver) {
         this.host = host;
         this.registration = registration;
         this.vm = vm;
@@ -71,8 +71,7 @@ final class HypervReceiving implements LiveMigration.Incoming {
     public void discard() {
         Optional<SystemFacts> here = host.find(vm.id());
         if (here.filter(SystemFacts::hasMemory).isPresent()) {
-            throw HypervHypervisor.refused(
-                    "discard", vm.id(), "it is " + here.get().state(), "stop it");
+            throw VmFailures.refused("discard", vm.id(), "it is " + here.get().state(), "stop it");
         }
         onOver.run();
         registration.destroyPlanned(vm.id(), vm.hypervisorId());

@@ -106,7 +106,7 @@ final class HypervSending extends HostMove {
 
     /** Waits for the state to settle: a guest that is stopping can fail a move yet still count as running. */
     private Optional<SystemFacts> settled() {
-        long end = System.nanoTime() + STOP_TIMEOUT.toNanos();
+        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
         Optional<SystemFacts> here = source.host().find(vm, before.guid());
         while (here.filter(SystemFacts::isPassing).isPresent() && System.nanoTime() < end) {
             HostCalls.pause("waiting for the state of VM '" + vm + "'", Long.MAX_VALUE);

@@ -173,7 +173,7 @@ final class MoveCheck {
     }
 
     private void endUnneeded(CimReference job) {
-        if (!source.calls().endJob(job, HostMove.TERMINATE)) {
+        if (!source.calls().endJob(job, HostCalls.TERMINATE)) {
             LOG.debug("vm {}: a check that nobody waits for goes on", vm.id());
         }
     }

@@ -122,7 +122,7 @@ final class MoveSettings {
             unknown.remove(lower);
             unknown.remove(lower.substring(lower.lastIndexOf('\\') + 1));
             if (!places.add(plan.place(file).toLowerCase(Locale.ROOT))) {
-                throw HypervHypervisor.refused(
+                throw VmFailures.refused(
                         "move the files of",
                         vm,
                         "two of its disks would be " + plan.place(file),
@@ -130,7 +130,7 @@ final class MoveSettings {
             }
         }
         if (!unknown.isEmpty()) {
-            throw HypervHypervisor.refused(
+            throw VmFailures.refused(
                     "move the files of",
                     vm,
                     "it has no disk " + String.join(", ", unknown),

@@ -21,18 +21,14 @@ final class ReceptionCheck {
     private static final Logger LOG = LoggerFactory.getLogger(ReceptionCheck.class);
     private static final int MEBI = 20;
 
-    private final HypervHypervisor host;
+    private final LocalVms host;
     private final HostCalls calls;
     private final Connections connections;
     private final Capacity capacity;
     private final MigrationService service;
 
     ReceptionCheck(
-            HypervHypervisor host,
-            HostCalls calls,
-            Connections connections,
-            Capacity capacity,
-            MigrationService service) {
+            LocalVms host, HostCalls calls, Connections connections, Capacity capacity, MigrationService service) {
         this.host = host;
         this.calls = calls;
         this.connections = connections;

@@ -67,15 +67,14 @@ final class RegistrationMove {
         Reception there = tell();
         if (!hasIt(there) && source.host().isStorageAway(vm, here.get())) {
             // This may be the VM's only registration, which nobody must be told to remove.
-            throw HypervHypervisor.storageAway("hand over", vm.id());
+            throw VmFailures.storageAway("hand over", vm.id());
         }
         if (hasIt(there) || here.get().isStorageLost()) {
             LOG.debug("vm {}: the registration here is stale, and stays", vm.id());
             return;
         }
         if (here.get().hasMemory() || here.get().isPassing()) {
-            throw HypervHypervisor.refused(
-                    "hand over", vm.id(), "it is " + here.get().state(), "stop it, or save it");
+            throw VmFailures.refused("hand over", vm.id(), "it is " + here.get().state(), "stop it, or save it");
         }
         refuseIfUnfit(there);
         String guid = here.get().guid();

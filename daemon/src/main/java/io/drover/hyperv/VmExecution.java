@@ -27,7 +27,7 @@ final class VmExecution {
 
     void resume(VmId vm, SystemFacts now) {
         if (!now.hasMemory()) {
-            throw HypervHypervisor.noSuchGuest("RESUME", vm);
+            throw VmFailures.noSuchGuest("RESUME", vm);
         }
         if (now.state() == GuestState.PAUSED) {
             refuseIfSending("resume", vm, now);
@@ -37,7 +37,7 @@ final class VmExecution {
 
     void save(VmId vm, SystemFacts now) {
         if (!now.hasMemory()) {
-            throw HypervHypervisor.refused("save", vm, "it is " + now.state(), "save a guest that runs or is paused");
+            throw VmFailures.refused("save", vm, "it is " + now.state(), "save a guest that runs or is paused");
         }
         refuseIfSending("save", vm, now);
         power.change(vm, now.guid(), VmPower.SAVE, GuestState.SAVED);
@@ -48,14 +48,14 @@ final class VmExecution {
             return;
         }
         if (now.state() != GuestState.SAVED) {
-            throw HypervHypervisor.refused("restore", vm, "it is " + now.state(), "restore a guest that is saved");
+            throw VmFailures.refused("restore", vm, "it is " + now.state(), "restore a guest that is saved");
         }
         power.change(vm, now.guid(), VmPower.START, GuestState.RUNNING);
     }
 
     private void refuseIfSending(String act, VmId vm, SystemFacts now) {
         if (now.isMigrating() || migration.isSending(vm)) {
-            throw HypervHypervisor.refused(act, vm, "it is being moved", "wait for the end of the move or cancel it");
+            throw VmFailures.refused(act, vm, "it is being moved", "wait for the end of the move or cancel it");
         }
     }
 

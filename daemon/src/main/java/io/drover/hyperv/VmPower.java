@@ -132,7 +132,7 @@ final class VmPower {
 
     /** Returns the VM once it is in the requested state or the host has had time to start the change. */
     private Optional<SystemFacts> awaited(VmId vm, String guid, GuestState wanted) {
-        long end = System.nanoTime() + HostMove.STOP_TIMEOUT.toNanos();
+        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
         while (true) {
             Optional<SystemFacts> now = settled(vm, guid);
             if (isIn(now, wanted) || System.nanoTime() >= end) {

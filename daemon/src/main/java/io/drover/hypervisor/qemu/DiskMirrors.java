@@ -1,7 +1,6 @@
 package io.drover.hypervisor.qemu;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskSpec;
@@ -141,7 +140,7 @@ final class DiskMirrors {
 
     /** Ends a job wherever it is, and closes the copy. The guest goes on with the original. May be repeated. */
     void drop(DiskCopy move) {
-        cutConnections(guest);
+        GuestExecution.cutDiskConnections(guest);
         if (!status(move).equals(CONCLUDED)) {
             guest.tell("job-cancel", id(move));
         }
@@ -152,20 +151,6 @@ final class DiskMirrors {
     /** Drops all copies. */
     void drop() {
         moves.forEach(this::drop);
-    }
-
-    /** Cuts the connections to copies on other hosts. QEMU would wait for a dead host before it pauses or cancels. */
-    static void cutConnections(QemuGuest guest) {
-        ObjectNode arguments = QmpConnection.arguments();
-        ArrayNode instances = arguments.putArray("instances");
-        for (JsonNode instance : guest.ask("query-yank")) {
-            if (instance.path("type").asText().equals("block-node")) {
-                instances.add(instance);
-            }
-        }
-        if (!instances.isEmpty()) {
-            guest.tell("yank", arguments);
-        }
     }
 
     private void dismiss(DiskCopy move) {

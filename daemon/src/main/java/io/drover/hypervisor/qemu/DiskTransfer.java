@@ -58,7 +58,7 @@ final class DiskTransfer {
     private static int startServer(QemuGuest guest, String host, boolean withTls) {
         for (int tries = 1; ; tries++) {
             int port = freePort();
-            ObjectNode server = Json.object().set("addr", MigrationEndpoint.wrappedAddress(host, port));
+            ObjectNode server = Json.object().set("addr", QmpConnection.wrappedAddress(host, port));
             try {
                 guest.ask("nbd-server-start", withTls ? MigrationTls.asServer(server) : server);
                 return port;
@@ -94,7 +94,7 @@ final class DiskTransfer {
         node.put("export", QemuCommandLine.diskNode(position));
         node.set(
                 "server",
-                MigrationEndpoint.address(target.host(), target.diskPort()).put("type", "inet"));
+                QmpConnection.address(target.host(), target.diskPort()).put("type", "inet"));
         target.tlsName().ifPresent(name -> MigrationTls.asClient(node).put("tls-hostname", name));
         return node;
     }

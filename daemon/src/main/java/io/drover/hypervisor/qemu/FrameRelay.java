@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
@@ -43,13 +44,13 @@ final class FrameRelay {
         this.cards = guest.folder().spec().map(spec -> spec.networks().size()).orElse(0);
     }
 
-    /** Target: listens for each card's frames, and returns the ports. */
-    List<Integer> listen(String host, boolean withTls) {
+    /** Target: listens for each card's frames, and returns the ports. {@code secured} may add TLS to a socket. */
+    List<Integer> listen(String host, UnaryOperator<ObjectNode> secured) {
         List<Integer> ports = new ArrayList<>();
         for (int card = 0; card < cards; card++) {
             ObjectNode socket = Json.object().put("server", true).put("wait", false);
-            socket.set("addr", MigrationEndpoint.wrappedAddress(host, 0));
-            addSocket(IN + card, withTls ? MigrationTls.asServer(socket) : socket);
+            socket.set("addr", QmpConnection.wrappedAddress(host, 0));
+            addSocket(IN + card, secured.apply(socket));
             guest.ask("object-add", filter("filter-redirector", IN, card).put("indev", IN + card));
             ports.add(portOf(IN + card));
         }
@@ -72,19 +73,16 @@ final class FrameRelay {
                 .execute(() -> remove(IN));
     }
 
-    /** Source: connects to the target and puts the buffer in place. */
-    void connect(MigrationEndpoint target) {
+    /** Source: connects to the target's ports, one for each card, and puts the buffer in place. */
+    void connect(String host, List<Integer> ports, UnaryOperator<ObjectNode> secured) {
         disconnect();
         try {
-            for (int card = 0; card < Math.min(cards, target.framePorts().size()); card++) {
+            for (int card = 0; card < Math.min(cards, ports.size()); card++) {
                 // QEMU connects in the background only if it may reconnect. A silent target would stall the guest.
                 ObjectNode socket = Json.object().put("server", false).put("reconnect", LINGER.toSeconds());
                 // This kind of socket checks the certificate against the name that it connects to.
-                socket.set(
-                        "addr",
-                        MigrationEndpoint.wrappedAddress(
-                                target.host(), target.framePorts().get(card)));
-                addSocket(OUT + card, target.tlsName().isPresent() ? MigrationTls.asClient(socket) : socket);
+                socket.set("addr", QmpConnection.wrappedAddress(host, ports.get(card)));
+                addSocket(OUT + card, secured.apply(socket));
                 guest.ask("object-add", filter("filter-buffer", BUFFER, card).put("interval", BUFFER_MICROS));
                 guest.ask(
                         "object-add",

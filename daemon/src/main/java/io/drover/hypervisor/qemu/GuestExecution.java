@@ -1,5 +1,8 @@
 package io.drover.hypervisor.qemu;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.GuestState;
@@ -69,7 +72,7 @@ final class GuestExecution {
             RunState now = present(guest, "pause");
             if (now.state() == GuestState.RUNNING) {
                 markLetGo(guest, now);
-                DiskMirrors.cutConnections(guest);
+                cutDiskConnections(guest);
                 guest.ask("stop");
             } else if (now.state() == GuestState.INCOMING) {
                 guest.ask("stop"); // Revokes an earlier command to run on arrival.
@@ -82,6 +85,20 @@ final class GuestExecution {
         }
         throw new HypervisorException(
                 Kind.TIMEOUT, "cannot pause VM '" + guest.vm() + "': it does not stay held", "turn it off");
+    }
+
+    /** Cuts the connections to copies on other hosts. QEMU would wait for a dead host before it pauses or cancels. */
+    static void cutDiskConnections(QemuGuest guest) {
+        ObjectNode arguments = QmpConnection.arguments();
+        ArrayNode instances = arguments.putArray("instances");
+        for (JsonNode instance : guest.ask("query-yank")) {
+            if (instance.path("type").asText().equals("block-node")) {
+                instances.add(instance);
+            }
+        }
+        if (!instances.isEmpty()) {
+            guest.tell("yank", arguments);
+        }
     }
 
     static void resume(QemuGuest guest) {

@@ -1,6 +1,5 @@
 package io.drover.hypervisor.qemu;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -68,15 +67,5 @@ record MigrationEndpoint(
 
     private static String joined(List<Integer> numbers) {
         return numbers.stream().map(String::valueOf).collect(Collectors.joining(","));
-    }
-
-    /** Returns a TCP address as QMP takes it. */
-    static ObjectNode address(String host, int port) {
-        return Json.object().put("host", host.replaceAll("[\\[\\]]", "")).put("port", Integer.toString(port));
-    }
-
-    /** Returns a TCP address in the wrapping that some older QMP commands need. */
-    static ObjectNode wrappedAddress(String host, int port) {
-        return Json.object().put("type", "inet").set("data", address(host, port));
     }
 }

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * Pre-copy live migration over TCP between QEMUs of the same machine type. QEMU's own handover is not atomic: if the
@@ -153,7 +154,8 @@ final class QemuMigration implements LiveMigration {
                 address,
                 listenForMemory(guest),
                 hasMachine || !disks.isEmpty() ? host.abilities().accelerator().toString() : "",
-                new FrameRelay(guest).listen(listening, tlsName.isPresent()),
+                new FrameRelay(guest)
+                        .listen(listening, tlsName.isPresent() ? MigrationTls::asServer : UnaryOperator.identity()),
                 disks.isEmpty() ? 0 : DiskTransfer.serve(guest, listening, tlsName.isPresent(), disks),
                 disks);
     }

@@ -35,6 +35,9 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 final class QmpConnection implements AutoCloseable {
+    /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
+    static final long UNLIMITED_BANDWIDTH = 1L << 40;
+
     private static final Logger LOG = LoggerFactory.getLogger(QmpConnection.class);
 
     /** The longest known response, the list of machine types, is about 40 KiB. */
@@ -106,6 +109,16 @@ final class QmpConnection implements AutoCloseable {
     /** An empty set of arguments. */
     static ObjectNode arguments() {
         return Json.object();
+    }
+
+    /** Returns a TCP address as QMP takes it. */
+    static ObjectNode address(String host, int port) {
+        return Json.object().put("host", host.replaceAll("[\\[\\]]", "")).put("port", Integer.toString(port));
+    }
+
+    /** Returns a TCP address in the wrapping that some older QMP commands need. */
+    static ObjectNode wrappedAddress(String host, int port) {
+        return Json.object().put("type", "inet").set("data", address(host, port));
     }
 
     /** Runs a command without arguments. */

@@ -52,7 +52,7 @@ final class SavedMemory {
             guest.ask(
                     "migrate-set-parameters",
                     QmpConnection.arguments()
-                            .put("max-bandwidth", Shipment.NO_LIMIT)
+                            .put("max-bandwidth", QmpConnection.UNLIMITED_BANDWIDTH)
                             .put("tls-creds", ""));
             Path partial = folder.partialMemory();
             String command = "cat > " + partial + " && sync " + partial + " && mv " + partial + " " + folder.memory();

@@ -6,14 +6,13 @@ import io.drover.model.MoveProgress;
 import io.drover.model.VmSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /**
  * What a source's QEMU is told during one migration: first to copy the disks that move, then the memory, and at the
  * switch-over to finish both and pass on late frames. Used by the thread of its {@link Sending}.
  */
 final class Shipment {
-    /** QEMU has no "unlimited" value, so this is 1 TiB per second. */
-    static final long NO_LIMIT = 1L << 40;
 
     /** A guest with clients first aims at this fraction of the allowed blackout. */
     private static final int FIRST_AIM_DIVISOR = 8;
@@ -98,12 +97,16 @@ final class Shipment {
         guest.setCapability(true, "events");
         guest.setCapability(!moves.isEmpty(), "pause-before-switchover");
         ObjectNode parameters = QmpConnection.arguments();
-        parameters.put("max-bandwidth", options.bandwidth() == 0 ? NO_LIMIT : options.bandwidth());
+        parameters.put(
+                "max-bandwidth", options.bandwidth() == 0 ? QmpConnection.UNLIMITED_BANDWIDTH : options.bandwidth());
         aimMillis = Math.max(
                 1, options.downtimeLimit().toMillis() / (spec.networks().isEmpty() ? 1 : FIRST_AIM_DIVISOR));
         parameters.put("downtime-limit", aimMillis);
         guest.ask("migrate-set-parameters", parameters);
-        frames.connect(target);
+        frames.connect(
+                target.host(),
+                target.framePorts(),
+                target.tlsName().isPresent() ? MigrationTls::asClient : UnaryOperator.identity());
         if (isCopiedPaused) {
             guest.ask("stop");
         }
