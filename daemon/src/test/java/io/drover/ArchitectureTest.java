@@ -104,7 +104,7 @@ class ArchitectureTest {
                 imports("hypervisor.absent..", "hypervisor", "model.."),
                 imports("hypervisor.qemu..", "tls", "platform.files", "hypervisor", "model..", "config"),
                 imports("hypervisor.simulated..", "hypervisor", "model..", "config"),
-                imports("hyperv", "hyperv..", "hypervisor", "model..", "config", "tls"),
+                imports("hyperv..", "platform.remote", "hypervisor", "model..", "config", "tls"),
                 imports("hyperv.wsman", "platform.remote"),
                 imports("hyperv.setup", "config"),
                 imports("node..", "coordination", "hypervisor", "engine..", "model.."),
@@ -216,6 +216,16 @@ class ArchitectureTest {
     @ValueSource(strings = {"engine", "cli", "runtime", "platform"})
     void subpackagesHaveNoCycles(String parent) {
         slices().matching(inDrover(parent) + ".(*)..").should().beFreeOfCycles().check(PRODUCTION);
+    }
+
+    /** Unlike the test above, this one also refuses a subpackage that imports the adapter's main class. */
+    @ParameterizedTest
+    @ValueSource(strings = {"hyperv", "hypervisor.qemu"})
+    void thePackagesOfAnAdapterHaveNoCycles(String adapter) {
+        slices().matching("io.drover.(**)")
+                .should()
+                .beFreeOfCycles()
+                .check(PRODUCTION.that(resideInAPackage(inDrover(adapter) + "..")));
     }
 
     /** A drain passes through most of these classes, and can be read from top to bottom only while this holds. */

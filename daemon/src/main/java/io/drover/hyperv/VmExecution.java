@@ -1,5 +1,9 @@
 package io.drover.hyperv;
 
+import io.drover.hyperv.calls.VmFailures;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPower;
+import io.drover.hyperv.moves.HypervMigration;
 import io.drover.model.GuestState;
 import io.drover.model.VmId;
 import java.time.Duration;

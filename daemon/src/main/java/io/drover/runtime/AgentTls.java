@@ -12,7 +12,7 @@ import io.drover.api.http.PageAccess;
 import io.drover.config.AgentConfig;
 import io.drover.config.TlsConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
-import io.drover.hyperv.DomainControllers;
+import io.drover.hyperv.host.DomainControllers;
 import io.drover.model.ErrorKind;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;

@@ -3,7 +3,7 @@ package io.drover.runtime;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
-import io.drover.hypervisor.qemu.Leftover;
+import io.drover.hypervisor.qemu.moves.Leftover;
 import io.drover.model.Phase;
 import io.drover.model.StorageMove;
 import io.drover.model.StoragePlan;

@@ -3,7 +3,7 @@ package io.drover.runtime;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.hypervisor.qemu.Leftover;
+import io.drover.hypervisor.qemu.moves.Leftover;
 import io.drover.model.DesiredState;
 import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;

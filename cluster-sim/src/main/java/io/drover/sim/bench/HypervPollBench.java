@@ -6,7 +6,7 @@ import com.sun.management.OperatingSystemMXBean;
 import com.sun.management.ThreadMXBean;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.HypervHypervisor;
-import io.drover.hyperv.VmUse;
+import io.drover.hyperv.guests.VmUse;
 import io.drover.hypervisor.HostManagement;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;

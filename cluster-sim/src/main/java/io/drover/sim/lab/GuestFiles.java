@@ -1,6 +1,6 @@
 package io.drover.sim.lab;
 
-import io.drover.hypervisor.qemu.GuestImage;
+import io.drover.hypervisor.qemu.demo.GuestImage;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.VmSpec;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.drover.sim.lab;
 
-import io.drover.hypervisor.qemu.GuestDisk;
-import io.drover.hypervisor.qemu.SerialLog;
+import io.drover.hypervisor.qemu.demo.GuestDisk;
+import io.drover.hypervisor.qemu.demo.SerialLog;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.channels.FileChannel;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.config.HypervisorConfig;
-import io.drover.hyperv.SmokeTest;
+import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;

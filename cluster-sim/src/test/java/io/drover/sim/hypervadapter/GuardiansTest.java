@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.model.Need;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.host.Fitting;

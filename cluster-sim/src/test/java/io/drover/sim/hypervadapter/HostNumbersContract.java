@@ -7,7 +7,7 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
-import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.InstanceText;

@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 
 import io.drover.hyperv.HypervHypervisor;
-import io.drover.hyperv.VmUse;
+import io.drover.hyperv.guests.VmUse;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;

@@ -7,7 +7,7 @@ import static io.drover.sim.hypervadapter.TwoHosts.state;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
-import io.drover.hyperv.HostAdministration;
 import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.administration.HostAdministration;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.GuestStatus;
 import io.drover.proto.v1.HostAccess;

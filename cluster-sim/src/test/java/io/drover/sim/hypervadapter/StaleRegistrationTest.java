@@ -9,7 +9,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimReference;

@@ -7,7 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
-import io.drover.hyperv.HypervProblem;
+import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimReference;

@@ -5,7 +5,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.qemu.GuestConsole;
+import io.drover.hypervisor.qemu.guests.GuestConsole;
 import io.drover.model.VmId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetIncidentRequest;

@@ -5,7 +5,7 @@ import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
 import io.drover.config.WantedSettings;
-import io.drover.hyperv.HostAdministration;
+import io.drover.hyperv.administration.HostAdministration;
 import io.drover.hyperv.setup.DelegationScript;
 import io.drover.hyperv.setup.Finding;
 import io.drover.hyperv.setup.HostView;

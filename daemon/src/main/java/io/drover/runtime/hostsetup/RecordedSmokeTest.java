@@ -3,7 +3,7 @@ package io.drover.runtime.hostsetup;
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
 import io.drover.config.HypervisorConfig;
-import io.drover.hyperv.SmokeTest;
+import io.drover.hyperv.administration.SmokeTest;
 import io.drover.hyperv.setup.Scrubber;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.proto.v1.SmokeTestResult;

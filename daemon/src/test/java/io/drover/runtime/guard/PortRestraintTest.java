@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.disk.ClusteredFile;
-import io.drover.hyperv.WorkerProcess;
+import io.drover.hyperv.guests.WorkerProcess;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.model.GuestControl;

@@ -1,0 +1,164 @@
+package io.drover.hyperv.administration;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.config.MigrationSettings;
+import io.drover.config.WantedSettings;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervConnection;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPower;
+import io.drover.hyperv.host.Capacity;
+import io.drover.hyperv.host.MigrationServiceSettings;
+import io.drover.hyperv.moves.MoveTrials;
+import io.drover.hyperv.setup.HostView;
+import io.drover.hyperv.setup.MoveTrial;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.VmId;
+import java.time.Clock;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Configures a host for live migration without Windows clustering and checks for obstacles. Covers the steps of
+ * Microsoft's "Set up hosts for live migration without Failover Clustering" that a host administrator may perform. Not
+ * thread-safe.
+ */
+public final class HostAdministration implements AutoCloseable {
+    /** The port for incoming migrations, per Microsoft's live migration troubleshooting guide. */
+    public static final int MIGRATION_PORT = 6600;
+
+    private final HypervisorConfig.Hyperv config;
+    private final HostCalls calls;
+    private final MigrationServiceSettings settings;
+    private final Inventory inventory;
+    private final VmPower power;
+
+    private HostAdministration(HypervisorConfig.Hyperv config) {
+        this.config = config;
+        this.calls = new HostCalls(HypervConnection.open(config));
+        this.settings = new MigrationServiceSettings(calls);
+        this.inventory = new Inventory(calls);
+        this.power = new VmPower(calls, inventory);
+    }
+
+    /**
+     * Creates a client for the configured host without contacting it.
+     *
+     * @throws HypervisorException if the configuration's files cannot be read
+     */
+    public static HostAdministration of(HypervisorConfig.Hyperv config) {
+        return new HostAdministration(config);
+    }
+
+    /**
+     * Returns the host's migration settings.
+     *
+     * @throws HypervisorException if they cannot be read
+     */
+    public MigrationSettings settings() {
+        return settings.read();
+    }
+
+    /** Returns the host's fully qualified name in lower case. */
+    public String fullName() {
+        return new Capacity(calls).fullName().toLowerCase(Locale.ROOT);
+    }
+
+    /**
+     * Applies the desired settings, skipping those that already match. A host may accept a setting and not keep it;
+     * verify with {@link #settings}.
+     *
+     * @throws HypervisorException if the host refuses; some settings may have been applied
+     */
+    public void apply(WantedSettings wanted) {
+        settings.write(wanted);
+    }
+
+    /**
+     * Returns the clustered VMs that this host would start automatically.
+     *
+     * @param clustered names of the cluster's VMs
+     */
+    public List<String> startingVms(Set<String> clustered) {
+        if (clustered.isEmpty()) {
+            return List.of();
+        }
+        Map<String, Integer> actions = power.startActions();
+        return inventory.systems().stream()
+                .filter(each -> clustered.contains(each.name()))
+                .filter(each -> actions.getOrDefault(each.guid(), 0) != VmPower.START_NOTHING)
+                .map(SystemFacts::name)
+                .sorted()
+                .toList();
+    }
+
+    /**
+     * Disables automatic start for this host's clustered VMs. Continues after a failure unless the host has become
+     * unreachable.
+     *
+     * @param clustered names of the cluster's VMs
+     * @return one error for each VM that failed
+     */
+    public List<HypervisorException> neverByThemselves(Set<String> clustered) {
+        List<HypervisorException> failures = new ArrayList<>();
+        try {
+            Set<String> starting = Set.copyOf(startingVms(clustered));
+            for (SystemFacts each : starting.isEmpty() ? List.<SystemFacts>of() : inventory.systems()) {
+                if (starting.contains(each.name()) && !neverByItself(each, failures)) {
+                    break;
+                }
+            }
+        } catch (HypervisorException e) {
+            failures.add(e);
+        }
+        return failures;
+    }
+
+    /** Returns false if the host has become unreachable. */
+    private boolean neverByItself(SystemFacts vm, List<HypervisorException> failures) {
+        try {
+            power.neverByItself(new VmId(vm.name()), vm);
+            return true;
+        } catch (HypervisorException e) {
+            failures.add(e);
+            return e.kind() != Kind.UNREACHABLE;
+        }
+    }
+
+    /**
+     * Collects the facts relevant to migrations from and to this host.
+     *
+     * @param clock the reference for the host's time
+     * @param isReachable tests whether an address is reachable from here on {@link #MIGRATION_PORT}
+     * @throws HypervisorException if the host cannot be queried
+     */
+    public HostView view(WantedSettings wanted, Set<String> clustered, Clock clock, Predicate<String> isReachable) {
+        MigrationSettings now = settings.read();
+        return new HostExamination(calls, config)
+                .view(now, wanted.differences(now), startingVms(clustered), clock, isReachable);
+    }
+
+    /**
+     * Asks this host whether one of its VMs could move to another host, trying another VM if the objection is specific
+     * to one. Nothing is moved.
+     *
+     * @param source the view of this host
+     * @param target the view of the other host
+     * @return the objections to individual VMs, followed by the result for the pair of hosts
+     * @throws HypervisorException if this host cannot be queried
+     */
+    public List<MoveTrial> trials(HostView source, HostView target) {
+        return new MoveTrials(calls, inventory, source, target).run();
+    }
+
+    @Override
+    public void close() {
+        calls.close();
+    }
+}

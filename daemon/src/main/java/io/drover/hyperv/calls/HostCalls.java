@@ -1,0 +1,303 @@
+package io.drover.hyperv.calls;
+
+import io.drover.hyperv.calls.ErrorCodes.HostError;
+import io.drover.hyperv.wsman.CimClass;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hyperv.wsman.CimSession;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Makes calls to one host. Enumerations are retried once after a broken response; methods never are. */
+public final class HostCalls {
+    /** Asks {@link #endJob} for a clean stop. */
+    public static final int TERMINATE = 4;
+
+    /** Asks {@link #endJob} for a stop at once. */
+    public static final int KILL = 5;
+
+    /** How long to wait for a job to stop cleanly. */
+    public static final Duration STOP_TIMEOUT = Duration.ofSeconds(10);
+
+    private static final Logger LOG = LoggerFactory.getLogger(HostCalls.class);
+    public static final Duration CALL = Duration.ofSeconds(20);
+
+    /** How long a host may fail to report on a job before the wait is abandoned. */
+    public static final Duration SILENCE = Duration.ofSeconds(30);
+
+    public static final long DONE = 0;
+    public static final long JOB_STARTED = 4096;
+
+    /** Keys that identify an instance within its class. */
+    private static final List<String> IDENTIFIERS = List.of("Name", "InstanceID");
+
+    private static final long POLL_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+
+    private final CimSession session;
+
+    public HostCalls(CimSession session) {
+        this.session = session;
+    }
+
+    public static CimClass type(String name) {
+        return CimNamespace.VIRTUALIZATION.cimClass(name);
+    }
+
+    public static CimReference management() {
+        return type("Msvm_VirtualSystemManagementService").singleton();
+    }
+
+    public static CimReference migrations() {
+        return type("Msvm_VirtualSystemMigrationService").singleton();
+    }
+
+    public static CimReference images() {
+        return type("Msvm_ImageManagementService").singleton();
+    }
+
+    public static CimReference vm(String guid) {
+        return system(guid);
+    }
+
+    /** Returns a reference to a VM by identifier, or to the host by name. */
+    public static CimReference system(String name) {
+        return system("Msvm_ComputerSystem", name);
+    }
+
+    /** Returns a reference to the settings of a real or planned VM. */
+    public static CimReference settingsOf(String guid) {
+        return CimReference.of(type("Msvm_VirtualSystemSettingData"), "InstanceID", "Microsoft:" + guid);
+    }
+
+    public static CimReference planned(String guid) {
+        return system("Msvm_PlannedComputerSystem", guid);
+    }
+
+    private static CimReference system(String type, String guid) {
+        return CimReference.of(type(type), Map.of("CreationClassName", type, "Name", guid));
+    }
+
+    public List<CimInstance> list(String what, CimQuery query) {
+        try {
+            return listOrThrow(query);
+        } catch (CimException e) {
+            throw ErrorCodes.exception("cannot read " + what, e);
+        }
+    }
+
+    /** Like {@link #list}, for a class or namespace that some hosts lack. Those have no such objects. */
+    public List<CimInstance> listIfKnown(String what, CimQuery query) {
+        try {
+            return listOrThrow(query);
+        } catch (CimException e) {
+            if (isUnknownClass(e)) {
+                return List.of();
+            }
+            throw ErrorCodes.exception("cannot read " + what, e);
+        }
+    }
+
+    static boolean isUnknownClass(CimException failure) {
+        return failure.kind() == CimException.Kind.INVALID_NAMESPACE || failure.kind() == CimException.Kind.NOT_FOUND;
+    }
+
+    /** Like {@link #list}, for callers that interpret failures themselves. */
+    public List<CimInstance> listOrThrow(CimQuery query) {
+        try {
+            return session.enumerate(query, CALL);
+        } catch (CimException e) {
+            boolean mayPass = e.kind() == CimException.Kind.ENUMERATION_EXPIRED
+                    || e.kind() == CimException.Kind.TRANSPORT
+                    || e.kind() == CimException.Kind.INTERNAL_ERROR;
+            if (!mayPass) {
+                throw e;
+            }
+            return session.enumerate(query, CALL);
+        }
+    }
+
+    /** Returns the settings of the given type for a real or planned VM. */
+    public List<CimInstance> settings(String type, String guid) {
+        return list(
+                "the settings of a VM",
+                CimQuery.of(
+                        CimNamespace.VIRTUALIZATION,
+                        "SELECT * FROM " + type + " WHERE InstanceID LIKE 'Microsoft:" + guid + "%'"));
+    }
+
+    public Optional<CimInstance> get(String what, CimReference target) {
+        try {
+            return Optional.of(read(target));
+        } catch (CimException e) {
+            if (e.kind() == CimException.Kind.NOT_FOUND) {
+                return Optional.empty();
+            }
+            throw ErrorCodes.exception("cannot read " + what, e);
+        }
+    }
+
+    /** Reads an object, rejecting a response about a different one, such as a VM of the same name. */
+    private CimInstance read(CimReference target) {
+        CimInstance found = session.get(target, CALL);
+        for (String key : IDENTIFIERS) {
+            Optional<String> wanted = target.key(key);
+            Optional<String> told = found.text(key);
+            if (wanted.isPresent()
+                    && told.filter(wanted.get()::equalsIgnoreCase).isEmpty()) {
+                throw CimException.of(
+                                CimException.Kind.INTERNAL_ERROR,
+                                "the host was asked for " + target + " and answers about "
+                                        + told.map(each -> "'" + each + "'").orElse("an object without " + key))
+                        .remedy("expected: an answer about the same object; restart the service vmms if it stays so")
+                        .build();
+            }
+        }
+        return found;
+    }
+
+    /** Invokes a method that responds immediately, accepting any return value. */
+    public CimResult call(String what, CimInvocation invocation) {
+        try {
+            CimResult result = session.invoke(invocation, CALL);
+            long unused = result.returnValue(); // A response must have a return value.
+            return result;
+        } catch (CimException e) {
+            throw ErrorCodes.exception(what, e);
+        }
+    }
+
+    /** Like {@link #call}, for callers that handle a lost response themselves. */
+    public CimResult callOrThrow(CimInvocation invocation) {
+        return session.invoke(invocation, CALL);
+    }
+
+    /**
+     * Invokes a method and waits for its job to succeed.
+     *
+     * @throws HypervisorException if the method or the job fails; with {@link Kind#TIMEOUT} if the job takes too long
+     */
+    public JobEnd run(String what, CimInvocation invocation, Duration within) {
+        return end(what, call(what, invocation), within);
+    }
+
+    /** Like {@link #run}, for a method that has already returned. */
+    public JobEnd end(String what, CimResult result, Duration within) {
+        if (result.returnValue() == DONE) {
+            return new JobEnd(true, List.of());
+        }
+        if (result.returnValue() != JOB_STARTED) {
+            throw ErrorCodes.exception(what, result);
+        }
+        return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within);
+    }
+
+    private static HypervisorException noJob(String what) {
+        return ErrorCodes.exception(what, HypervProblem.INVALID_CALL, "a job was started and not named");
+    }
+
+    /**
+     * The result of a job that did not fail.
+     *
+     * @param isKnown false if the host has forgotten the job; check the VM instead
+     * @param warnings messages reported despite success
+     */
+    public record JobEnd(boolean isKnown, List<HostError> warnings) {}
+
+    private JobEnd await(String what, CimReference job, Duration within) {
+        long end = System.nanoTime() + within.toNanos();
+        while (true) {
+            JobView view = look(job);
+            switch (view.stage()) {
+                case GONE -> {
+                    return new JobEnd(false, List.of());
+                }
+                case SUCCEEDED -> {
+                    return new JobEnd(true, errors(job));
+                }
+                case FAILED -> {
+                    List<HostError> errors = errors(job);
+                    throw ErrorCodes.exception(what, errors.isEmpty() ? view.asErrors() : errors);
+                }
+                case RUNNING -> pause(what, end);
+            }
+        }
+    }
+
+    public static void pause(String what, long end) {
+        if (System.nanoTime() > end) {
+            String text = what + ": it exceeded its time limit";
+            throw new HypervisorException(
+                    Kind.TIMEOUT, text, HypervProblem.TIMEOUT.remedy(), new TimeoutException(text));
+        }
+        LockSupport.parkNanos(POLL_NANOS);
+        if (Thread.currentThread().isInterrupted()) {
+            throw new HypervisorException(Kind.FAILED, what + ": interrupted", "try again");
+        }
+    }
+
+    /** Polls a job. Broken responses are retried until the host has been silent for too long. */
+    public JobView look(CimReference job) {
+        long end = System.nanoTime() + SILENCE.toNanos();
+        while (true) {
+            try {
+                return JobView.of(read(job));
+            } catch (CimException e) {
+                if (e.kind() == CimException.Kind.NOT_FOUND) {
+                    return JobView.GONE;
+                }
+                if (e.kind() == CimException.Kind.CANCELLED || System.nanoTime() > end) {
+                    throw ErrorCodes.exception("cannot see how far a job of the host is", e);
+                }
+                pause("waiting for a job of the host", end);
+            }
+        }
+    }
+
+    public List<HostError> errors(CimReference job) {
+        try {
+            CimResult result =
+                    session.invoke(CimInvocation.of(job, "GetErrorEx").build(), CALL);
+            return HostError.parse(result.texts("Errors"));
+        } catch (CimException e) {
+            return List.of();
+        }
+    }
+
+    /**
+     * Asks a job to stop: 4 cleanly, 5 immediately. A job that no longer exists counts as stopped.
+     *
+     * @return false if the host rejects the request for now; a waiting caller should retry
+     */
+    public boolean endJob(CimReference job, int requestedState) {
+        try {
+            long answer = session.invoke(
+                            CimInvocation.of(job, "RequestStateChange")
+                                    .number("RequestedState", requestedState)
+                                    .build(),
+                            CALL)
+                    .returnValue();
+            return answer == DONE || answer == JOB_STARTED;
+        } catch (CimException e) {
+            LOG.debug("a job of the host cannot be ended now: {}", e.getMessage());
+            return e.kind() == CimException.Kind.NOT_FOUND || e.isOutcomeUnknown();
+        }
+    }
+
+    public void close() {
+        session.close();
+    }
+}

@@ -1,0 +1,139 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/** The settings of all VMs of a host at one moment. Each class takes one query, however many VMs there are. */
+public final class AllSettings {
+    private static final String REALIZED = "Microsoft:Hyper-V:System:Realized";
+    private static final int MEBI = 20;
+
+    /** A thousand VMs may have a hundred checkpoints or disks each. */
+    private static final int ROWS_MAX = 200_000;
+
+    private final Map<String, List<CimInstance>> systems;
+    private final Map<String, List<CimInstance>> memories;
+    private final Map<String, List<CimInstance>> processors;
+    private final Map<String, List<CimInstance>> storage;
+    private final Set<String> withPassThroughDisk;
+    private final Set<String> withAssignedDevice;
+    private final Set<String> withGpuPartition;
+    private final Set<String> withFibreChannel;
+    private final Map<String, List<CimInstance>> tpms;
+
+    public AllSettings(HostCalls calls) {
+        systems = byVm(
+                calls,
+                "Msvm_VirtualSystemSettingData",
+                "ConfigurationDataRoot,ConfigurationFile,Version",
+                "VirtualSystemType = '" + REALIZED + "'");
+        memories = byVm(calls, "Msvm_MemorySettingData", "VirtualQuantity,DynamicMemoryEnabled", "");
+        processors = byVm(calls, "Msvm_ProcessorSettingData", "VirtualQuantity", "");
+        storage = byVm(
+                calls,
+                "Msvm_StorageAllocationSettingData",
+                "ResourceType,ResourceSubType,HostResource,PersistentReservationsSupported",
+                "");
+        withPassThroughDisk = having(
+                calls,
+                "Msvm_ResourceAllocationSettingData",
+                "ResourceSubType = 'Microsoft:Hyper-V:Physical Disk Drive'");
+        withAssignedDevice = having(calls, "Msvm_PciExpressSettingData", "");
+        withGpuPartition = having(calls, "Msvm_GpuPartitionSettingData", "");
+        withFibreChannel = having(calls, "Msvm_SyntheticFcPortSettingData", "");
+        tpms = byVm(calls, "Msvm_SecuritySettingData", "TpmEnabled", "TpmEnabled = TRUE");
+    }
+
+    private static Set<String> having(HostCalls calls, String type, String condition) {
+        return byVm(calls, type, "ElementName", condition).keySet();
+    }
+
+    /**
+     * Reads some properties of a class of settings, by the GUID of their VM or checkpoint.
+     *
+     * @param condition in WQL; empty for all objects
+     */
+    public static Map<String, List<CimInstance>> byVm(
+            HostCalls calls, String type, String properties, String condition) {
+        String wql = "SELECT InstanceID," + properties + " FROM " + type
+                + (condition.isEmpty() ? "" : " WHERE " + condition);
+        CimQuery query = new CimQuery(CimNamespace.VIRTUALIZATION, wql, ROWS_MAX, 200);
+        return calls.listIfKnown("the settings of VMs", query).stream()
+                .collect(Collectors.groupingBy(
+                        row -> Inventory.guidOf(row.text("InstanceID").orElse(""))));
+    }
+
+    /** Returns the path of a VM's definition; empty if it is unknown, as when its storage is away. */
+    public String definition(String guid) {
+        return first(systems, guid).flatMap(Definitions::file).orElse("");
+    }
+
+    public String version(String guid) {
+        return first(systems, guid).flatMap(row -> row.text("Version")).orElse("");
+    }
+
+    /** Returns the bytes that a VM starts with; 0 if unknown. */
+    public long startupMemory(String guid) {
+        return quantity(memories, guid) << MEBI;
+    }
+
+    public boolean hasDynamicMemory(String guid) {
+        return first(memories, guid)
+                .flatMap(row -> row.bool("DynamicMemoryEnabled"))
+                .orElse(false);
+    }
+
+    public int processors(String guid) {
+        return (int) Math.max(1, quantity(processors, guid));
+    }
+
+    public List<String> disks(String guid) {
+        return MoveSettings.disks(storage.getOrDefault(guid, List.of())).stream()
+                .map(MoveSettings::file)
+                .toList();
+    }
+
+    public boolean hasSharedDisk(String guid) {
+        return storage.getOrDefault(guid, List.of()).stream()
+                .anyMatch(row -> row.bool("PersistentReservationsSupported").orElse(false));
+    }
+
+    public boolean hasPassThroughDisk(String guid) {
+        return withPassThroughDisk.contains(guid);
+    }
+
+    public boolean hasAssignedDevice(String guid) {
+        return withAssignedDevice.contains(guid);
+    }
+
+    public boolean hasGpuPartition(String guid) {
+        return withGpuPartition.contains(guid);
+    }
+
+    public boolean hasFibreChannel(String guid) {
+        return withFibreChannel.contains(guid);
+    }
+
+    /** Returns the ID of a VM's security settings, if it has a TPM. */
+    public Optional<String> tpm(String guid) {
+        return first(tpms, guid).flatMap(row -> row.text("InstanceID"));
+    }
+
+    private static long quantity(Map<String, List<CimInstance>> rows, String guid) {
+        return first(rows, guid)
+                .map(row -> row.count("VirtualQuantity").orElse(0))
+                .orElse(0L);
+    }
+
+    private static Optional<CimInstance> first(Map<String, List<CimInstance>> rows, String guid) {
+        return rows.getOrDefault(guid, List.of()).stream().findFirst();
+    }
+}

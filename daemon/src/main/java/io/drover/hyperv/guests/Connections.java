@@ -1,0 +1,186 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Connects the network adapters of planned VMs from another host to this host's switches. */
+public final class Connections {
+    private static final Duration STEP = Duration.ofMinutes(2);
+    private static final int CONNECTED = 2;
+    public static final String CONNECTION = "Msvm_EthernetPortAllocationSettingData";
+
+    private final HostCalls calls;
+    private final Map<String, String> switches;
+
+    /**
+     * Creates the connections for one host.
+     *
+     * @param switches maps switch names that do not exist here to their local replacements
+     */
+    public Connections(HostCalls calls, Map<String, String> switches) {
+        this.calls = calls;
+        this.switches = Map.copyOf(switches);
+    }
+
+    /** Returns the switch names for which an incoming VM finds a switch here. */
+    public Set<String> names() {
+        Set<String> here = switchesHere().keySet();
+        Set<String> names = new TreeSet<>(here);
+        switches.forEach((there, own) -> {
+            if (here.contains(own)) {
+                names.add(there);
+            }
+        });
+        return names;
+    }
+
+    /** Returns the switches that a specification needs and this host cannot provide. */
+    public Set<String> missing(VmSpec vm) {
+        Set<String> missing = new TreeSet<>(vm.networks());
+        if (!missing.isEmpty()) {
+            missing.removeAll(names());
+        }
+        return missing;
+    }
+
+    /** Returns the names of a local VM's switches. An adapter that names no switch yields an empty name. */
+    public Set<String> of(String guid) {
+        return switchesOf(connected(guid));
+    }
+
+    /** Returns the switch names of several VMs, given as upper-case GUIDs, reading all connections at once. */
+    public Set<String> ofAll(Set<String> guids) {
+        return switchesOf(calls.list("the connections of VMs", CimQuery.all(HostCalls.type(CONNECTION))).stream()
+                .filter(Connections::isConnected)
+                .filter(each ->
+                        guids.contains(Inventory.guidOf(each.text("InstanceID").orElse(""))))
+                .toList());
+    }
+
+    /** Returns the names of the switches of every VM that has any, by its GUID. */
+    public Map<String, Set<String>> byVm() {
+        Map<String, CimReference> known = switchesHere();
+        Map<String, Set<String>> names = new HashMap<>();
+        AllSettings.byVm(calls, CONNECTION, "EnabledState,HostResource,LastKnownSwitchName", "")
+                .forEach((guid, rows) -> {
+                    Set<String> own = switchesOf(
+                            rows.stream().filter(Connections::isConnected).toList(), known);
+                    own.remove("");
+                    names.put(guid, own);
+                });
+        return names;
+    }
+
+    private Set<String> switchesOf(List<CimInstance> connections) {
+        return switchesOf(connections, switchesHere());
+    }
+
+    /** Returns the name of each connection's switch, or its last known name if the switch is gone. */
+    private static Set<String> switchesOf(List<CimInstance> connections, Map<String, CimReference> known) {
+        Set<String> names = new TreeSet<>();
+        for (CimInstance each : connections) {
+            names.add(known.entrySet().stream()
+                    .filter(entry -> leadsTo(each, entry.getValue()))
+                    .map(Map.Entry::getKey)
+                    .findFirst()
+                    .or(() -> each.text("LastKnownSwitchName"))
+                    .orElse(""));
+        }
+        return names;
+    }
+
+    private List<CimInstance> connected(String guid) {
+        return calls.settings(CONNECTION, guid).stream()
+                .filter(Connections::isConnected)
+                .toList();
+    }
+
+    private static boolean isConnected(CimInstance connection) {
+        return connection.uint16("EnabledState").orElse(CONNECTED) == CONNECTED;
+    }
+
+    /**
+     * Reconnects a planned VM's adapters that are not connected to a local switch.
+     *
+     * @throws HypervisorException if no switch is known for one of them, in which case nothing changes
+     */
+    void mend(VmId vm, String guid) {
+        Map<String, CimReference> known = switchesHere();
+        Map<String, CimReference> mended = new TreeMap<>();
+        for (CimInstance each : connected(guid)) {
+            if (known.values().stream().noneMatch(which -> leadsTo(each, which))) {
+                String name = each.text("LastKnownSwitchName").orElse("");
+                CimReference found = Optional.ofNullable(known.get(switches.getOrDefault(name, name)))
+                        .orElseThrow(() -> noSwitch(vm, name));
+                mended.put(each.requiredText("InstanceID"), found);
+            }
+        }
+        if (!mended.isEmpty()) {
+            connect(vm, guid, mended);
+        }
+    }
+
+    private static HypervisorException noSwitch(VmId vm, String name) {
+        return ErrorCodes.exception(
+                "VM '" + vm + "' cannot be registered: no switch for '" + name + "'",
+                HypervProblem.INCOMPATIBLE_SWITCH,
+                "");
+    }
+
+    /** Writes connections and reads them back, because hosts have been seen to accept a setting and drop it. */
+    private void connect(VmId vm, String guid, Map<String, CimReference> wanted) {
+        String what = "cannot connect VM '" + vm + "' to the switches of this host";
+        calls.run(
+                what,
+                CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
+                        .instances(
+                                "ResourceSettings",
+                                wanted.entrySet().stream()
+                                        .map(each -> MoveSettings.connection(
+                                                each.getKey(), each.getValue().path(".")))
+                                        .toList())
+                        .build(),
+                STEP);
+        boolean isKept = calls.settings(CONNECTION, guid).stream()
+                .allMatch(each -> Optional.ofNullable(wanted.get(each.requiredText("InstanceID")))
+                        .map(which -> leadsTo(each, which))
+                        .orElse(true));
+        if (!isKept) {
+            throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
+        }
+    }
+
+    /** Paths name the host in several ways, but always name a switch by its identifier. */
+    private static boolean leadsTo(CimInstance connection, CimReference which) {
+        String id = which.key("Name").orElseThrow().toUpperCase(Locale.ROOT);
+        return connection.texts("HostResource").stream()
+                .anyMatch(path -> path.toUpperCase(Locale.ROOT).contains(id));
+    }
+
+    private Map<String, CimReference> switchesHere() {
+        Map<String, CimReference> all = new HashMap<>();
+        for (CimInstance each :
+                calls.list("the switches of the host", CimQuery.all(HostCalls.type("Msvm_VirtualEthernetSwitch")))) {
+            all.put(each.text("ElementName").orElse(""), each.reference(List.of("CreationClassName", "Name")));
+        }
+        return all;
+    }
+}

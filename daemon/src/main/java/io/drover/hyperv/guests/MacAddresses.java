@@ -1,0 +1,88 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.InstanceText;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.VmId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Predicate;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps the MAC addresses of a VM that starts on another host. A host replaces a dynamic address that is not from its
+ * own pool, and some guests then lose their network settings.
+ */
+public final class MacAddresses {
+    private static final Logger LOG = LoggerFactory.getLogger(MacAddresses.class);
+    private static final List<String> ADAPTERS =
+            List.of("Msvm_SyntheticEthernetPortSettingData", "Msvm_EmulatedEthernetPortSettingData");
+
+    private final HostCalls calls;
+
+    public MacAddresses(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Makes those addresses static that this host would replace. The VM is off or planned, and starts even if this
+     * fails.
+     */
+    public void keep(VmId vm, String guid) {
+        try {
+            List<InstanceText> changes = foreign(guid);
+            if (!changes.isEmpty()) {
+                calls.run(
+                        "cannot keep its MAC addresses",
+                        CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
+                                .instances("ResourceSettings", changes)
+                                .build(),
+                        HostCalls.CALL);
+                LOG.info(
+                        "vm {}: {} dynamic MAC addresses are static now, so that this host keeps them",
+                        vm,
+                        changes.size());
+            }
+        } catch (HypervisorException e) {
+            LOG.warn("vm {}: {}", vm, e.getMessage());
+        }
+    }
+
+    private List<InstanceText> foreign(String guid) {
+        List<InstanceText> changes = new ArrayList<>();
+        Predicate<String> isOwn = pool();
+        for (String type : ADAPTERS) {
+            for (CimInstance adapter : calls.settings(type, guid)) {
+                String address = adapter.text("Address").orElse("").toUpperCase(Locale.ROOT);
+                // An adapter that has never run has zeros.
+                if (!adapter.bool("StaticMacAddress").orElse(true) && !address.matches("0*") && !isOwn.test(address)) {
+                    changes.add(InstanceText.of(type)
+                            .string("Address", address)
+                            .string("InstanceID", adapter.requiredText("InstanceID"))
+                            .bool("StaticMacAddress", true)
+                            .build());
+                }
+            }
+        }
+        return changes;
+    }
+
+    /** Addresses have twelve hexadecimal digits, so they compare as text. */
+    private Predicate<String> pool() {
+        List<CimInstance> settings = calls.list(
+                "the settings of Hyper-V",
+                CimQuery.all(HostCalls.type("Msvm_VirtualSystemManagementServiceSettingData")));
+        return address -> settings.stream()
+                .anyMatch(each -> each.text("MinimumMacAddress")
+                                .filter(least -> least.compareToIgnoreCase(address) <= 0)
+                                .isPresent()
+                        && each.text("MaximumMacAddress")
+                                .filter(most -> most.compareToIgnoreCase(address) >= 0)
+                                .isPresent());
+    }
+}

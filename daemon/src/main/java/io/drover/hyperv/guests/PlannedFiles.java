@@ -1,0 +1,61 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.Shares;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.List;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Deals with the files of an imported VM that do not lie beside its definition. Blocks; thread-safe. */
+final class PlannedFiles {
+    private static final Logger LOG = LoggerFactory.getLogger(PlannedFiles.class);
+    private static final Duration STEP = Duration.ofMinutes(2);
+
+    private final HostCalls calls;
+
+    PlannedFiles(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /** Imports the checkpoints in a folder. A failure is left to validation, because the VM may have none. */
+    void importCheckpoints(VmSpec vm, String folder) {
+        try {
+            calls.run(
+                    "cannot import the checkpoints in " + folder,
+                    CimInvocation.of(HostCalls.management(), "ImportSnapshotDefinitions")
+                            .reference("PlannedSystem", HostCalls.planned(vm.hypervisorId()))
+                            .text("SnapshotFolder", folder + "\\Snapshots")
+                            .build(),
+                    STEP);
+        } catch (HypervisorException e) {
+            LOG.warn("vm {}: {}", vm.id(), e.getMessage());
+        }
+    }
+
+    /** Ejects the DVD images on a host's own drives, and returns whether there were any. */
+    boolean ejectLocalImages(VmSpec vm) {
+        List<CimInstance> images = calls.settings("Msvm_StorageAllocationSettingData", vm.hypervisorId()).stream()
+                .filter(each -> each.text("ResourceSubType").orElse("").endsWith("Virtual CD/DVD Disk"))
+                .filter(each -> !Shares.isShared(MoveSettings.file(each)))
+                .toList();
+        for (CimInstance image : images) {
+            calls.run(
+                    "cannot eject " + MoveSettings.file(image) + " from VM '" + vm.id() + "'",
+                    CimInvocation.of(HostCalls.management(), "RemoveResourceSettings")
+                            .references("ResourceSettings", List.of(image.reference(List.of("InstanceID"))))
+                            .build(),
+                    STEP);
+            LOG.warn(
+                    "vm {}: {} is ejected, because it may exist only on the former host",
+                    vm.id(),
+                    MoveSettings.file(image));
+        }
+        return !images.isEmpty();
+    }
+}

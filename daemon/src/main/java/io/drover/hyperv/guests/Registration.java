@@ -1,0 +1,304 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.ErrorCodes.HostError;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.DiskSpec;
+import io.drover.model.Shares;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Registers a VM from its files: import, validate, repair, realize. Only planned VMs are ever destroyed, because
+ * destroying a realized VM deletes its configuration, which another host may be using.
+ */
+public final class Registration {
+    private static final Logger LOG = LoggerFactory.getLogger(Registration.class);
+    private static final Duration STEP = Duration.ofMinutes(2);
+    private static final String MISSING_FILE = "40010";
+
+    private final HostCalls calls;
+    private final List<String> folders;
+    private final Connections connections;
+    private final PlannedFiles files;
+
+    /**
+     * Creates an instance for one host.
+     *
+     * @param folders host paths to search for VMs
+     * @param connections connects the NICs of incoming VMs
+     */
+    public Registration(HostCalls calls, List<String> folders, Connections connections) {
+        this.calls = calls;
+        this.folders = List.copyOf(folders);
+        this.connections = connections;
+        this.files = new PlannedFiles(calls);
+    }
+
+    /** Returns the possible paths of a VM's definition, most likely first. */
+    static List<String> places(VmSpec vm, List<String> folders) {
+        String file = "\\Virtual Machines\\" + vm.hypervisorId().toUpperCase(Locale.ROOT) + ".vmcx";
+        Set<String> places = new LinkedHashSet<>();
+        places.add(vm.definition());
+        for (DiskSpec disk : vm.disks()) {
+            String folder = parent(disk.path());
+            places.add(folder + file);
+            places.add(parent(folder) + file);
+        }
+        for (String folder : folders) {
+            places.add(folder + "\\" + vm.id() + file);
+            places.add(folder + file);
+        }
+        places.removeAll(List.of("", file));
+        return new ArrayList<>(places);
+    }
+
+    private static String parent(String path) {
+        return path.substring(0, Math.max(0, path.lastIndexOf('\\')));
+    }
+
+    /**
+     * Registers a VM that this host does not have.
+     *
+     * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if another host has its files open
+     */
+    public void register(VmSpec vm) {
+        if (vm.hypervisorId().isEmpty()) {
+            throw new HypervisorException(
+                    Kind.NO_SUCH_GUEST,
+                    "VM '" + vm.id() + "' is not registered on this host, and its identifier is not known",
+                    "take it out with: drover vm remove " + vm.id().argument()
+                            + ", and add it with its identifier: drover vm add "
+                            + vm.id().argument() + " --hypervisor-id GUID");
+        }
+        destroyPlanned(vm.id(), vm.hypervisorId());
+        String place;
+        try {
+            place = importFirst(vm);
+            keepInPlace(vm, place);
+            validate(vm);
+        } catch (HypervisorException e) {
+            clean(vm);
+            throw e;
+        }
+        realise(vm);
+        checkPlace(vm, place);
+        LOG.info("vm {}: registered from its files", vm.id());
+    }
+
+    /** Works like Import-VM -Register. Otherwise the next host would find a stale definition. */
+    private void keepInPlace(VmSpec vm, String place) {
+        String folder = parent(parent(place));
+        String checkpoints = systemSettings(vm.hypervisorId())
+                .flatMap(settings -> settings.text("SnapshotDataRoot"))
+                .filter(Shares::isShared)
+                .orElse(folder);
+        if (!checkpoints.equalsIgnoreCase(folder)) {
+            files.importCheckpoints(vm, checkpoints);
+        }
+        calls.run(
+                "cannot register VM '" + vm.id() + "' where its files are",
+                CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
+                        .instance("SystemSettings", MoveSettings.inPlace(vm.hypervisorId(), folder, checkpoints))
+                        .build(),
+                STEP);
+        checkPlace(vm, place);
+    }
+
+    private void checkPlace(VmSpec vm, String place) {
+        String now =
+                systemSettings(vm.hypervisorId()).flatMap(Definitions::file).orElse("an unknown place");
+        if (!now.equalsIgnoreCase(place)) {
+            throw new HypervisorException(
+                    Kind.FAILED,
+                    "the host has the definition of VM '" + vm.id() + "' at " + now + " (expected: " + place + ")",
+                    "move it back with: Move-VMStorage; or else the next host starts the VM from an old definition");
+        }
+    }
+
+    private void realise(VmSpec vm) {
+        try {
+            calls.run(
+                    "cannot realise VM '" + vm.id() + "'",
+                    onPlanned("RealizePlannedSystem", "PlannedSystem", vm.hypervisorId()),
+                    STEP);
+        } catch (HypervisorException e) {
+            if (!ErrorCodes.isUndecided(e)) {
+                clean(vm);
+                throw e;
+            }
+            // A VM being realized must not be destroyed. The next attempt removes a leftover planned VM.
+            if (!hasBecomeReal(vm)) {
+                throw e;
+            }
+        }
+    }
+
+    private boolean hasBecomeReal(VmSpec vm) {
+        long end = System.nanoTime() + HostCalls.SILENCE.toNanos();
+        while (System.nanoTime() < end) {
+            // This order catches a VM that is realized between the two reads.
+            boolean isPlanned = isPlanned(vm.hypervisorId());
+            if (calls.get("a VM", HostCalls.vm(vm.hypervisorId())).isPresent()) {
+                return true;
+            }
+            if (!isPlanned) {
+                return false;
+            }
+            HostCalls.pause("waiting for VM '" + vm.id() + "' to be realised", Long.MAX_VALUE);
+        }
+        return false;
+    }
+
+    private void clean(VmSpec vm) {
+        try {
+            destroyPlanned(vm.id(), vm.hypervisorId());
+        } catch (HypervisorException e) {
+            LOG.warn("vm {}: its planned VM stays behind: {}", vm.id(), e.getMessage());
+        }
+    }
+
+    /** Imports the VM from the first path that has it and returns that path. */
+    private String importFirst(VmSpec vm) {
+        List<String> places = places(vm, folders);
+        HypervisorException last = new HypervisorException(
+                Kind.NO_SUCH_GUEST,
+                "VM '" + vm.id() + "' is not registered on this host, and no place is known where its files could be",
+                "name the folder of VMs in hypervisor.folders");
+        for (String place : places) {
+            try {
+                calls.run(
+                        "cannot import VM '" + vm.id() + "' from " + place,
+                        CimInvocation.of(HostCalls.management(), "ImportSystemDefinition")
+                                .text("SystemDefinitionFile", place)
+                                .text("SnapshotFolder", parent(parent(place)) + "\\Snapshots")
+                                .bool("GenerateNewSystemIdentifier", false)
+                                .build(),
+                        STEP);
+                return place;
+            } catch (HypervisorException e) {
+                if (e.remedy().equals(HypervProblem.UNKNOWN.remedy())) {
+                    // What Hyper-V makes of a persistent handle that a dead host has left is not known.
+                    throw new HypervisorException(Kind.IMPORT_FAILED, String.valueOf(e.getMessage()), e.remedy(), e);
+                } else if (e.kind() != Kind.STORAGE_UNREACHABLE) {
+                    throw e;
+                }
+                last = e;
+            }
+        }
+        throw last;
+    }
+
+    /**
+     * Repairs the network connections, and ejects DVD images if files are missing. A VM should not stay down for those.
+     */
+    private void validate(VmSpec vm) {
+        connections.mend(vm.id(), vm.hypervisorId());
+        new MacAddresses(calls).keep(vm.id(), vm.hypervisorId());
+        try {
+            if (check(vm).stream().noneMatch(each -> each.messageId().equals(MISSING_FILE))
+                    || !files.ejectLocalImages(vm)) {
+                return;
+            }
+        } catch (HypervisorException e) {
+            if (e.kind() != Kind.STORAGE_UNREACHABLE || !files.ejectLocalImages(vm)) {
+                throw e;
+            }
+        }
+        check(vm);
+    }
+
+    /** Checks for anything that would prevent realizing the VM, and returns the host's warnings. */
+    private List<HostError> check(VmSpec vm) {
+        HostCalls.JobEnd end = calls.run(
+                "VM '" + vm.id() + "' cannot be registered",
+                onPlanned("ValidatePlannedSystem", "PlannedSystem", vm.hypervisorId()),
+                STEP);
+        for (HostError each : end.warnings()) {
+            LOG.warn("vm {}: the host says of its registration: {} ({})", vm.id(), each.text(), each.messageId());
+        }
+        return end.warnings();
+    }
+
+    /** Returns the VM's own current settings, or empty if it is not here. */
+    public Optional<CimInstance> systemSettings(String guid) {
+        return calls.get("the settings of a VM", HostCalls.settingsOf(guid));
+    }
+
+    /** Returns a VM's virtual hard disks, excluding those that only its snapshots have. */
+    public List<CimInstance> disks(String guid) {
+        return MoveSettings.disks(calls.settings("Msvm_StorageAllocationSettingData", guid));
+    }
+
+    /**
+     * Connects the NICs of a planned VM created by another host, as for an import. Does nothing if there is no such VM.
+     *
+     * @throws HypervisorException if a NIC has no known switch
+     */
+    public void connectPlanned(VmId vm, String guid) {
+        List<String> found = planned(vm, guid);
+        if (found.size() == 1) {
+            connections.mend(vm, found.get(0));
+        }
+    }
+
+    /** Returns whether a planned VM exists here, matching by name if the identifier is unknown. */
+    public boolean hasPlanned(VmId vm, String guid) {
+        return !planned(vm, guid).isEmpty();
+    }
+
+    private boolean isPlanned(String guid) {
+        return calls.get("a planned VM", HostCalls.planned(guid)).isPresent();
+    }
+
+    /** Returns the IDs of the planned VMs that match by identifier or, if that is unknown, by name. */
+    private List<String> planned(VmId vm, String guid) {
+        if (!guid.isEmpty()) {
+            return isPlanned(guid) ? List.of(guid) : List.of();
+        }
+        return calls.list("planned VMs", CimQuery.all(HostCalls.type("Msvm_PlannedComputerSystem"))).stream()
+                .filter(each ->
+                        each.text("ElementName").filter(vm.value()::equals).isPresent())
+                .map(each -> each.requiredText("Name"))
+                .filter(Inventory::isGuid)
+                .toList();
+    }
+
+    /**
+     * Destroys a planned VM, if any; it has nothing on disk. If several share the name, all are kept, because one may
+     * belong to someone else.
+     */
+    public void destroyPlanned(VmId vm, String guid) {
+        List<String> found = planned(vm, guid);
+        if (found.size() > 1) {
+            LOG.warn("vm {}: {} planned VMs bear this name and are left: {}", vm, found.size(), found);
+        } else if (!found.isEmpty()) {
+            calls.run(
+                    "cannot remove the planned VM '" + vm + "'",
+                    onPlanned("DestroySystem", "AffectedSystem", found.get(0)),
+                    STEP);
+        }
+    }
+
+    private static CimInvocation onPlanned(String method, String parameter, String guid) {
+        return CimInvocation.of(HostCalls.management(), method)
+                .reference(parameter, HostCalls.planned(guid))
+                .build();
+    }
+}

@@ -1,0 +1,265 @@
+package io.drover.hyperv.guests;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.GuestState;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Changes a VM's power state. After a refusal, the state is always read again before failing. */
+public final class VmPower {
+    public static final int START = 2;
+    public static final int TURN_OFF = 3;
+    public static final int SAVE = 6;
+    public static final int PAUSE = 9;
+
+    private static final Logger LOG = LoggerFactory.getLogger(VmPower.class);
+    private static final Duration CHANGE = Duration.ofSeconds(60);
+
+    /** How long VMs that are paused or turned off together share a poll before each is polled separately. */
+    private static final Duration TOGETHER = Duration.ofSeconds(3);
+
+    private static final long SOON_NANOS = Duration.ofMillis(20).toNanos();
+    private static final Duration LONG_CHANGE = Duration.ofMinutes(10);
+    /** The automatic start action that means never start. */
+    public static final int START_NOTHING = 2;
+
+    /** InitiateShutdown's return values for a locked guest and for one already shutting down. */
+    private static final long LOCKED = 32781;
+
+    private static final long UNDER_WAY = 32782;
+
+    private static final String REALIZED = "Microsoft:Hyper-V:System:Realized";
+
+    private static final CimQuery START_ACTIONS = CimQuery.of(
+                    CimNamespace.VIRTUALIZATION,
+                    "SELECT InstanceID,AutomaticStartupAction,VirtualSystemType FROM Msvm_VirtualSystemSettingData")
+            .withBatch(200);
+
+    private final HostCalls calls;
+    private final Inventory inventory;
+    private final SharedLook all;
+
+    public VmPower(HostCalls calls, Inventory inventory) {
+        this.calls = calls;
+        this.inventory = inventory;
+        this.all = new SharedLook(inventory::byIdentifier);
+    }
+
+    /**
+     * Pauses or turns off a VM like {@link #change}, but with as few calls as possible, because this happens to all the
+     * host's VMs at once when a lease expires.
+     */
+    public void letGo(VmId vm, String guid, int requested, GuestState wanted) {
+        boolean isTaken;
+        boolean isAnswered = true;
+        try {
+            long answer = calls.callOrThrow(stateChange(guid, requested)).returnValue();
+            isTaken = answer == HostCalls.DONE || answer == HostCalls.JOB_STARTED;
+        } catch (CimException e) {
+            isAnswered = !e.isOutcomeUnknown();
+            isTaken = !isAnswered;
+        }
+        boolean isDone =
+                isTaken && (isSoonIn(guid, wanted) || (!isAnswered && isIn(awaited(vm, guid, wanted), wanted)));
+        if (!isDone) {
+            // Try again, this time finding out the reason for any refusal.
+            change(vm, guid, requested, wanted);
+        }
+    }
+
+    private boolean isSoonIn(String guid, GuestState wanted) {
+        long end = System.nanoTime() + TOGETHER.toNanos();
+        while (System.nanoTime() < end) {
+            if (isIn(Optional.ofNullable(all.now().get(guid.toUpperCase(Locale.ROOT))), wanted)) {
+                return true;
+            }
+            LockSupport.parkNanos(SOON_NANOS);
+        }
+        return false;
+    }
+
+    private static CimInvocation stateChange(String guid, int requested) {
+        return CimInvocation.of(HostCalls.vm(guid), "RequestStateChange")
+                .number("RequestedState", requested)
+                .build();
+    }
+
+    /**
+     * Changes a VM's state and waits until it is reached. A missing VM counts as off, since it may have left while
+     * being turned off.
+     */
+    public void change(VmId vm, String guid, int requested, GuestState wanted) {
+        settled(vm, guid);
+        String what = "cannot bring VM '" + vm + "' into the state " + wanted;
+        try {
+            calls.run(what, stateChange(guid, requested), requested == SAVE ? LONG_CHANGE : CHANGE);
+        } catch (HypervisorException e) {
+            // The VM may have been in that state already, or only the response was lost.
+            Optional<SystemFacts> now = isUnanswered(e) ? awaited(vm, guid, wanted) : settled(vm, guid);
+            if (!isIn(now, wanted)) {
+                boolean isHidden = e.kind() == Kind.REFUSED
+                        && now.filter(SystemFacts::isStorageLost).isPresent();
+                // The host only reports that the VM is in the wrong state.
+                throw isHidden ? ErrorCodes.exception(what, HypervProblem.STORAGE, "") : e;
+            }
+        }
+        Optional<SystemFacts> now = settled(vm, guid);
+        if (!isIn(now, wanted)) {
+            throw now.map(found -> ErrorCodes.exception(what, HypervProblem.INVALID_STATE, "it is " + found.state()))
+                    .orElseGet(() -> ErrorCodes.exception(what, HypervProblem.NOT_FOUND, ""));
+        }
+    }
+
+    private static boolean isUnanswered(HypervisorException failure) {
+        return failure.getCause() instanceof CimException cause && cause.isOutcomeUnknown();
+    }
+
+    /** Returns the VM once it is in the requested state or the host has had time to start the change. */
+    private Optional<SystemFacts> awaited(VmId vm, String guid, GuestState wanted) {
+        long end = System.nanoTime() + HostCalls.STOP_TIMEOUT.toNanos();
+        while (true) {
+            Optional<SystemFacts> now = settled(vm, guid);
+            if (isIn(now, wanted) || System.nanoTime() >= end) {
+                return now;
+            }
+            HostCalls.pause("waiting for the state of VM '" + vm + "'", Long.MAX_VALUE);
+        }
+    }
+
+    private static boolean isIn(Optional<SystemFacts> now, GuestState wanted) {
+        return now.map(found -> found.state() == wanted).orElse(wanted == GuestState.OFF);
+    }
+
+    /** Returns the VM once its state has settled, or empty if it is not here. */
+    private Optional<SystemFacts> settled(VmId vm, String guid) {
+        long end = System.nanoTime() + CHANGE.toNanos();
+        while (true) {
+            Optional<SystemFacts> now = inventory.one(guid);
+            if (now.isEmpty() || !now.get().isPassing()) {
+                return now;
+            }
+            HostCalls.pause("waiting for the state of VM '" + vm + "'", end);
+        }
+    }
+
+    /** Requests a shutdown and waits out the grace period while the stop is still wanted. Returns true if off. */
+    public boolean shutDown(VmId vm, String guid, Duration grace, BooleanSupplier isWanted) {
+        long end = System.nanoTime() + grace.toNanos();
+        boolean isAsked = false;
+        while (System.nanoTime() < end && isWanted.getAsBoolean()) {
+            isAsked = isAsked || ask(guid);
+            Optional<SystemFacts> now = inventory.one(guid);
+            if (now.isEmpty() || now.get().state() == GuestState.OFF) {
+                return true;
+            }
+            HostCalls.pause("shutting down VM '" + vm + "'", Long.MAX_VALUE);
+        }
+        return false;
+    }
+
+    /**
+     * Returns whether the guest accepted the shutdown request; one that is not listening yet is asked again. A guest
+     * locked by its user needs a forced shutdown.
+     */
+    private boolean ask(String guid) {
+        try {
+            List<CimInstance> components = calls.list(
+                    "the shutdown service of a guest",
+                    CimQuery.where(HostCalls.type("Msvm_ShutdownComponent"), "SystemName", guid));
+            for (CimInstance each : components) {
+                CimReference component = each.reference(
+                        List.of("CreationClassName", "DeviceID", "SystemCreationClassName", "SystemName"));
+                long value = shutDown(component, false);
+                if (value == LOCKED) {
+                    value = shutDown(component, true);
+                }
+                return value == HostCalls.DONE || value == UNDER_WAY;
+            }
+        } catch (HypervisorException e) {
+            LOG.debug("a guest could not be asked to shut down: {}", e.getMessage());
+        }
+        return false;
+    }
+
+    private long shutDown(CimReference component, boolean isForced) {
+        return calls.call(
+                        "cannot ask a guest to shut down",
+                        CimInvocation.of(component, "InitiateShutdown")
+                                .bool("Force", isForced)
+                                .text("Reason", "Drover stops this virtual machine")
+                                .build())
+                .returnValue();
+    }
+
+    /**
+     * Disables automatic start if necessary, then reads the setting back.
+     *
+     * @param here the VM as last listed
+     * @throws HypervisorException on failure, or if the VM's files are unreachable or open on another host; nothing is
+     *     written then, because that host may now own the definition
+     */
+    public void neverByItself(VmId vm, SystemFacts here) {
+        String guid = here.guid();
+        if (!startsByItself(guid)) {
+            return;
+        }
+        String what = "cannot set the automatic start action of VM '" + vm + "' to nothing";
+        if (here.isStorageLost()) {
+            throw ErrorCodes.exception(
+                    what + ", it is left as it is, because another host may have its definition",
+                    HypervProblem.STORAGE,
+                    "");
+        }
+        calls.run(
+                what,
+                CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
+                        .instance("SystemSettings", MoveSettings.startNothing(guid))
+                        .build(),
+                CHANGE);
+        if (startsByItself(guid)) {
+            throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
+        }
+    }
+
+    /** Returns all VMs' automatic start actions by identifier, in one call. A missing value is 0. */
+    public Map<String, Integer> startActions() {
+        Map<String, Integer> actions = new HashMap<>();
+        for (CimInstance row : calls.list("the start actions of VMs", START_ACTIONS)) {
+            if (row.text("VirtualSystemType").orElse("").equals(REALIZED)) {
+                actions.put(
+                        Inventory.guidOf(row.text("InstanceID").orElse("")),
+                        row.uint16("AutomaticStartupAction").orElse(0));
+            }
+        }
+        return actions;
+    }
+
+    /** Returns whether automatic start is enabled or unknown. */
+    private boolean startsByItself(String guid) {
+        return calls.get("the settings of a VM", HostCalls.settingsOf(guid))
+                .flatMap(found ->
+                        found.uint16("AutomaticStartupAction").stream().boxed().findFirst())
+                .filter(action -> action == START_NOTHING)
+                .isEmpty();
+    }
+}

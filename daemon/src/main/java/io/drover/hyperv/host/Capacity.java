@@ -1,0 +1,162 @@
+package io.drover.hyperv.host;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hypervisor.HostFacts;
+import io.drover.hypervisor.HostLoad;
+import io.drover.hypervisor.HypervisorException;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.function.Function;
+
+/** Reads the host's properties and resources. VMs can use the memory that is free on its NUMA nodes. */
+public final class Capacity {
+    /** Memory blocks are 1 MiB each. */
+    private static final int MEBI = 20;
+
+    private final HostCalls calls;
+
+    public Capacity(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Returns the host's capabilities.
+     *
+     * @param used bytes that VMs use now; added to the free memory, this gives the host's total for VMs
+     * @param networks the names of switches that VMs may connect to
+     */
+    public HostFacts facts(long used, Collection<String> networks) {
+        List<CimInstance> nodes = nodes();
+        return new HostFacts(
+                memoryFree(nodes) + used,
+                (int) processors(nodes),
+                // The required features differ by VM, so the host checks them before every move.
+                List.of("checked-by-hyper-v"),
+                "hyperv",
+                "hyperv/migration-service",
+                List.copyOf(networks),
+                version());
+    }
+
+    /**
+     * Returns the free memory and CPU load.
+     *
+     * @param busyProcessors how many processors the VMs keep busy
+     */
+    public HostLoad load(double busyProcessors) {
+        List<CimInstance> nodes = nodes();
+        return new HostLoad(memoryFree(nodes), Math.min(1, busyProcessors / processors(nodes)));
+    }
+
+    /**
+     * Returns the free bytes of a folder's volume, or 0 if it has none. A volume may be mounted in a folder of another.
+     */
+    public long freeSpace(String folder) {
+        String inside = (folder + "\\").toLowerCase(Locale.ROOT);
+        Function<CimInstance, String> mountPoint =
+                volume -> volume.text("Name").orElse("?").toLowerCase(Locale.ROOT);
+        return calls
+                .list(
+                        "the volumes of the host",
+                        CimQuery.of(CimNamespace.CIMV2, "SELECT Name, FreeSpace FROM Win32_Volume"))
+                .stream()
+                .filter(volume -> inside.startsWith(mountPoint.apply(volume)))
+                .max(Comparator.comparing(mountPoint))
+                .map(volume -> volume.uint64("FreeSpace").orElse(0))
+                .orElse(0L);
+    }
+
+    private static long processors(List<CimInstance> nodes) {
+        return Math.max(
+                1,
+                nodes.stream()
+                        .mapToLong(
+                                node -> node.uint32("NumberOfLogicalProcessors").orElse(0))
+                        .sum());
+    }
+
+    private List<CimInstance> nodes() {
+        return calls.list("the NUMA nodes of the host", CimQuery.all(HostCalls.type("Msvm_NumaNode")));
+    }
+
+    public long memoryFree() {
+        return memoryFree(nodes());
+    }
+
+    /** Returns the free memory, in total and on the NUMA node with the most. */
+    public Memory memory() {
+        List<CimInstance> nodes = nodes();
+        return new Memory(
+                memoryFree(nodes),
+                nodes.stream().mapToLong(Capacity::free).max().orElse(0));
+    }
+
+    /**
+     * Bytes available to VMs.
+     *
+     * @param free on all NUMA nodes
+     * @param largestNode on the NUMA node with the most
+     */
+    public record Memory(long free, long largestNode) {}
+
+    private static long memoryFree(List<CimInstance> nodes) {
+        return nodes.stream().mapToLong(Capacity::free).sum();
+    }
+
+    private static long free(CimInstance node) {
+        return node.uint64("CurrentlyConsumableMemoryBlocks").orElse(0) << MEBI;
+    }
+
+    /** Whether a VM's memory may span NUMA nodes. True, the factory default, if the host does not report it. */
+    public boolean isSpanning() {
+        return calls
+                .list(
+                        "the settings of Hyper-V",
+                        CimQuery.all(HostCalls.type("Msvm_VirtualSystemManagementServiceSettingData")))
+                .stream()
+                .allMatch(each -> each.bool("NumaSpanningEnabled").orElse(true));
+    }
+
+    private String version() {
+        return calls
+                .list(
+                        "the host's version of Windows",
+                        CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_OperatingSystem")))
+                .stream()
+                .findFirst()
+                .flatMap(each -> each.text("Version"))
+                .map(version -> "Hyper-V " + version)
+                .orElse("Hyper-V");
+    }
+
+    /** Returns the host's full name. */
+    public String fullName() {
+        return calls.list("the host's name", CimQuery.all(CimNamespace.CIMV2.cimClass("Win32_ComputerSystem"))).stream()
+                .findFirst()
+                .map(Capacity::fullName)
+                .orElseThrow(Capacity::nameless);
+    }
+
+    /** Returns the full name from a Win32_ComputerSystem. Omits a workgroup name given in place of a domain. */
+    public static String fullName(CimInstance computer) {
+        String host = computer.text("DNSHostName").orElse("");
+        if (host.isEmpty()) {
+            throw nameless();
+        }
+        String domain = computer.bool("PartOfDomain").orElse(true)
+                ? computer.text("Domain").orElse("")
+                : "";
+        return domain.isEmpty() ? host : host + "." + domain;
+    }
+
+    private static HypervisorException nameless() {
+        return ErrorCodes.exception("the host does not say its name", HypervProblem.INVALID_CALL, "");
+    }
+}

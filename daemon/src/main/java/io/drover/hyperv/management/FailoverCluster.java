@@ -1,0 +1,272 @@
+package io.drover.hyperv.management;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.AllSettings;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.FailbackMode;
+import io.drover.model.Priority;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
+import io.drover.model.WindowsRole;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * The Windows failover cluster that this host may be a node of. Drover reads it, has it drain and resume this node, and
+ * removes a role on request. It never starts, stops or moves one. Thread-safe.
+ */
+public final class FailoverCluster {
+    private static final String VM_RESOURCES =
+            "SELECT Name,OwnerGroup,PrivateProperties FROM MSCluster_Resource WHERE Type = 'Virtual Machine'";
+    private static final String GROUPS = "SELECT Name,State,OwnerNode,Priority,AntiAffinityClassNames,AutoFailbackType"
+            + " FROM MSCluster_ResourceGroup WHERE GroupType = 111";
+    private static final CimQuery SERVICE =
+            CimQuery.of(CimNamespace.CIMV2, "SELECT StartMode FROM Win32_Service WHERE Name = 'ClusSvc'");
+
+    private static final List<String> NODE_STATES =
+            List.of(WindowsCluster.UP, WindowsCluster.DOWN, WindowsCluster.PAUSED, "joining");
+    private static final List<String> DRAIN_STATES = List.of(
+            WindowsCluster.PAUSED, WindowsCluster.DRAINING, WindowsCluster.DRAINED, WindowsCluster.DRAIN_FAILED);
+    private static final List<String> ROLE_STATES = List.of("online", "offline", "failed", "partly online", "pending");
+    private static final List<String> VOLUME_STATES =
+            List.of("online", "redirected", "no access", "unknown", "in maintenance");
+    private static final List<Priority> PRIORITIES =
+            List.of(Priority.NO_AUTO_START, Priority.LOW, Priority.MEDIUM, Priority.HIGH);
+
+    private static final int DRAIN = 1;
+    /** DestroyGroup's other option also deletes the VM. */
+    private static final int KEEP_VM = 1;
+
+    private final HostCalls calls;
+    private volatile String computer = "";
+    private volatile boolean wasMember;
+
+    public FailoverCluster(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * See {@link HostManagement#windowsCluster}.
+     *
+     * @param names the names of this host's VMs, by GUID
+     */
+    public Optional<WindowsCluster> look(Map<String, String> names) {
+        try {
+            Optional<WindowsCluster> found =
+                    cluster().map(row -> described(row.text("Name").orElse("?"), names));
+            wasMember = found.isPresent();
+            return found;
+        } catch (HypervisorException | CimException e) {
+            return mayBeMember()
+                    ? Optional.of(WindowsCluster.unknown(computer, String.valueOf(e.getMessage())))
+                    : Optional.empty();
+        }
+    }
+
+    /** The provider also fails on a host that has the feature and is in no cluster. Its service is disabled then. */
+    private boolean hasService() {
+        return calls.list("the cluster service", SERVICE).stream()
+                .anyMatch(service -> !service.text("StartMode").orElse("").equals("Disabled"));
+    }
+
+    private boolean mayBeMember() {
+        try {
+            wasMember = hasService();
+        } catch (HypervisorException e) {
+            // The host does not answer at all, which its probes report.
+        }
+        return wasMember;
+    }
+
+    private Optional<CimInstance> cluster() {
+        return calls.listIfKnown("the Windows cluster", query("SELECT * FROM MSCluster_Cluster")).stream()
+                .findFirst();
+    }
+
+    private WindowsCluster described(String name, Map<String, String> names) {
+        String own = " AND OwnerNode = " + CimQuery.quoted(self());
+        Map<String, String> vmOfGroup = new HashMap<>();
+        for (CimInstance resource : list(VM_RESOURCES + own)) {
+            guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
+        }
+        return new WindowsCluster(
+                self(),
+                name,
+                list("SELECT Name,State,NodeDrainStatus FROM MSCluster_Node").stream()
+                        .map(node -> new WindowsCluster.Part(name(node), nodeState(node)))
+                        .toList(),
+                list(GROUPS + own).stream()
+                        .map(role -> new WindowsCluster.Part(
+                                vmOfGroup.getOrDefault(name(role), name(role)), word(role, "State", ROLE_STATES)))
+                        .toList(),
+                list("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume").stream()
+                        .map(volume -> new WindowsCluster.Part(name(volume), word(volume, "FaultState", VOLUME_STATES)))
+                        .toList(),
+                "");
+    }
+
+    private static String nodeState(CimInstance node) {
+        String state = word(node, "State", NODE_STATES);
+        return state.equals(WindowsCluster.PAUSED) ? word(node, "NodeDrainStatus", DRAIN_STATES) : state;
+    }
+
+    /** Unknown is -1, which arrives signed or unsigned. */
+    private static String word(CimInstance row, String property, List<String> words) {
+        long value = row.sint64(property).orElse(-1);
+        return value >= 0 && value < words.size() ? words.get((int) value) : "unknown";
+    }
+
+    /**
+     * Returns the VMs that are roles, by GUID, with their policies. While the cluster does not say which they are, the
+     * mark in each VM's own settings counts. It may outlive its cluster, and gives no policies.
+     */
+    public Map<String, Optional<WindowsRole>> roles() {
+        try {
+            return cluster().map(this::roles).orElse(Map.of());
+        } catch (HypervisorException | CimException e) {
+            // If this fails too, so does the survey. A role must never pass for a VM without a manager.
+            return hasService() ? marked() : Map.of();
+        }
+    }
+
+    private Map<String, Optional<WindowsRole>> roles(CimInstance cluster) {
+        boolean isEnforced = cluster.sint64("ClusterEnforcedAntiAffinity").orElse(0) == 1;
+        Map<String, WindowsRole> groups = new HashMap<>();
+        list(GROUPS).forEach(group -> groups.put(name(group), role(group, isEnforced)));
+        Map<String, Optional<WindowsRole>> roles = new HashMap<>();
+        for (CimInstance resource : list(VM_RESOURCES)) {
+            Optional<String> guid = guidOf(resource);
+            if (guid.isEmpty()) {
+                return marked();
+            }
+            roles.put(guid.get(), Optional.ofNullable(groups.get(group(resource))));
+        }
+        return roles;
+    }
+
+    private static WindowsRole role(CimInstance group, boolean isEnforced) {
+        // 0 means no automatic start, and 1000 to 3000 are the usual steps.
+        long step = Math.floorDiv(group.sint64("Priority").orElse(2000) + 999, 1000);
+        return new WindowsRole(
+                name(group),
+                PRIORITIES.get((int) Math.max(0, Math.min(PRIORITIES.size() - 1, step))),
+                group.texts("AntiAffinityClassNames").stream()
+                        .filter(each -> !each.isBlank())
+                        .toList(),
+                isEnforced,
+                group.sint64("AutoFailbackType").orElse(0) == 1 ? FailbackMode.IMMEDIATE : FailbackMode.NONE);
+    }
+
+    /** Microsoft's documents spell the property VmId, and its clients VmID. */
+    private static Optional<String> guidOf(CimInstance resource) {
+        return resource.embedded("PrivateProperties").stream()
+                .flatMap(own -> own.text("VmID").or(() -> own.text("VmId")).stream())
+                .map(guid -> guid.toUpperCase(Locale.ROOT))
+                .findFirst();
+    }
+
+    /** Returns the VMs whose own settings say that they are roles. */
+    public Map<String, Optional<WindowsRole>> marked() {
+        Map<String, Optional<WindowsRole>> roles = new HashMap<>();
+        AllSettings.byVm(calls, "Msvm_KvpExchangeComponentSettingData", "HostOnlyItems", "")
+                .forEach((guid, rows) -> {
+                    if (GuestIdentity.items(rows.get(0).texts("HostOnlyItems"))
+                            .containsKey("VirtualMachineIsClustered")) {
+                        roles.put(guid, Optional.empty());
+                    }
+                });
+        return roles;
+    }
+
+    /** See {@link HostManagement#obey}. A node that is being drained, or is up, is not asked for the same again. */
+    void obey(WindowsOrder order) {
+        CimReference node = reference("MSCluster_Node", self());
+        String state = calls.get("the Windows cluster", node)
+                .map(FailoverCluster::nodeState)
+                .orElse("");
+        if (order.failback().isEmpty() && !state.equals(WindowsCluster.DRAINING)) {
+            invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
+        } else if (order.failback().isPresent() && !state.equals(WindowsCluster.UP)) {
+            int type = switch (order.failback().get()) {
+                case NONE -> 0;
+                case IMMEDIATE -> 1;
+                case POLICY -> 2;
+            };
+            invoke(CimInvocation.of(node, "Resume").number("FailbackType", type));
+        }
+    }
+
+    /** A role may run only where all its resources may. */
+    public WindowsRole.Owners owners(String role) {
+        List<String> preferred = invoke(
+                        CimInvocation.of(reference("MSCluster_ResourceGroup", role), "GetPreferredOwners"))
+                .texts("NodeNames");
+        List<String> possible = new ArrayList<>(list("SELECT Name FROM MSCluster_Node").stream()
+                .map(FailoverCluster::name)
+                .toList());
+        for (CimInstance resource :
+                list("SELECT Name FROM MSCluster_Resource WHERE OwnerGroup = " + CimQuery.quoted(role))) {
+            List<String> allowed = invoke(
+                            CimInvocation.of(reference("MSCluster_Resource", name(resource)), "GetPossibleOwners"))
+                    .texts("NodeNames");
+            possible.removeIf(node -> allowed.stream().noneMatch(node::equalsIgnoreCase));
+        }
+        return new WindowsRole.Owners(preferred, possible);
+    }
+
+    void removeRole(String role) {
+        invoke(CimInvocation.of(reference("MSCluster_ResourceGroup", role), "DestroyGroup")
+                .number("Options", KEEP_VM));
+    }
+
+    /** These methods have no return value, and fail with a fault. */
+    @CanIgnoreReturnValue
+    private CimResult invoke(CimInvocation.Builder call) {
+        CimInvocation invocation = call.build();
+        try {
+            return calls.callOrThrow(invocation);
+        } catch (CimException e) {
+            throw ErrorCodes.exception(invocation + " failed", e);
+        }
+    }
+
+    private String self() {
+        if (computer.isEmpty()) {
+            computer = HostOffers.computer(calls);
+        }
+        return computer;
+    }
+
+    private List<CimInstance> list(String wql) {
+        return calls.list("the Windows cluster", query(wql));
+    }
+
+    private static CimQuery query(String wql) {
+        return CimQuery.of(CimNamespace.CLUSTER, wql);
+    }
+
+    private static CimReference reference(String type, String name) {
+        return CimReference.of(CimNamespace.CLUSTER.cimClass(type), "Name", name);
+    }
+
+    private static String name(CimInstance row) {
+        return row.text("Name").orElse("");
+    }
+
+    private static String group(CimInstance resource) {
+        return resource.text("OwnerGroup").orElse("");
+    }
+}

@@ -1,0 +1,86 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.ErrorCodes;
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimInvocation;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimReference;
+import io.drover.hyperv.wsman.CimResult;
+import io.drover.hyperv.wsman.InstanceText;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Reads who holds the keys of virtual TPMs. A guardian is known by a hash of its signing certificate, because every
+ * host calls its own UntrustedGuardian.
+ */
+public final class Guardians {
+    private static final int HASH_BYTES = 8;
+
+    private final HostCalls calls;
+
+    public Guardians(HostCalls calls) {
+        this.calls = calls;
+    }
+
+    /**
+     * Returns the guardians whose private keys this host has.
+     *
+     * @throws HypervisorException also if the host has no provider for them, which says nothing about its keys
+     */
+    Set<String> ofHost() {
+        return calls
+                .list("the guardians of the host", CimQuery.all(CimNamespace.GUARDIANS.cimClass("MSFT_HgsGuardian")))
+                .stream()
+                .filter(guardian -> guardian.bool("HasPrivateSigningKey").orElse(false))
+                .map(Guardians::hash)
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the guardians that can open the TPM with these security settings, in two calls. */
+    public List<String> of(String settings) {
+        CimResult protector =
+                answer(CimInvocation.of(HostCalls.type("Msvm_SecurityService").singleton(), "GetKeyProtector")
+                        .instance(
+                                "SecuritySettingData",
+                                InstanceText.of("Msvm_SecuritySettingData")
+                                        .string("InstanceID", settings)
+                                        .build()));
+        CimReference protectors = CimReference.of(CimNamespace.GUARDIANS.cimClass("MSFT_HgsKeyProtector"), Map.of());
+        return answer(CimInvocation.of(protectors, "ConvertToByRawBytes")
+                        .bytes("Bytes", protector.bytes("KeyProtector")))
+                .embedded("cmdletOutput")
+                .stream()
+                .flatMap(each -> Stream.concat(each.embedded("Owner").stream(), each.embedded("Guardians").stream()))
+                .map(Guardians::hash)
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    private CimResult answer(CimInvocation.Builder call) {
+        String what = "cannot read the key protector of a TPM";
+        CimResult result = calls.call(what, call.build());
+        if (result.returnValue() != HostCalls.DONE) {
+            throw ErrorCodes.exception(what, result);
+        }
+        return result;
+    }
+
+    private static String hash(CimInstance guardian) {
+        try {
+            byte[] digest = MessageDigest.getInstance("SHA-256").digest(guardian.bytes("SigningCertificate"));
+            return HexFormat.of().formatHex(digest, 0, HASH_BYTES);
+        } catch (NoSuchAlgorithmException e) {
+            throw new AssertionError("every Java has SHA-256", e);
+        }
+    }
+}

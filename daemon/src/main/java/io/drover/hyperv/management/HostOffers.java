@@ -1,0 +1,89 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.setup.ConfigurationVersions;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hyperv.wsman.CimNamespace;
+import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.HostAbilities;
+import io.drover.model.Need;
+import java.util.EnumMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * What a host has to offer to VMs.
+ *
+ * @param computer its name, without the domain
+ * @param windows its version, such as {@code 10.0.20348}
+ * @param processorMaker empty if unknown
+ * @param guardians those whose private keys it has; empty if it does not say
+ * @param hardware the values of {@link Need.Kind#HARDWARE} that it has
+ */
+public record HostOffers(
+        String computer, String windows, String processorMaker, Optional<Set<String>> guardians, Set<String> hardware) {
+    /** The build of Windows Server 2025. */
+    private static final int FIRST_WITH_GPU_MIGRATION = 26100;
+
+    public static HostOffers read(HostCalls calls) {
+        Set<String> hardware = new TreeSet<>();
+        Map.of("Msvm_PartitionableGpu", Need.GPU_PARTITIONS, "Msvm_ExternalFcPort", Need.FIBRE_CHANNEL)
+                .forEach((type, need) -> {
+                    if (!calls.listIfKnown("the devices of the host", CimQuery.all(HostCalls.type(type)))
+                            .isEmpty()) {
+                        hardware.addAll(need.anyOf());
+                    }
+                });
+        return new HostOffers(
+                computer(calls),
+                property(calls, "Win32_OperatingSystem", "Version"),
+                property(calls, "Win32_Processor", "Manufacturer"),
+                guardians(calls),
+                hardware);
+    }
+
+    static String computer(HostCalls calls) {
+        return property(calls, "Win32_ComputerSystem", "Name");
+    }
+
+    private static String property(HostCalls calls, String type, String name) {
+        return calls
+                .list("the host's " + name, CimQuery.of(CimNamespace.CIMV2, "SELECT " + name + " FROM " + type))
+                .stream()
+                .flatMap(row -> row.text(name).stream())
+                .findFirst()
+                .orElse("");
+    }
+
+    private static Optional<Set<String>> guardians(HostCalls calls) {
+        try {
+            return Optional.of(new Guardians(calls).ofHost());
+        } catch (HypervisorException | CimException e) {
+            return Optional.empty();
+        }
+    }
+
+    boolean migratesGpuPartitions() {
+        String build = windows.substring(windows.lastIndexOf('.') + 1);
+        return build.matches("\\d{1,9}") && Integer.parseInt(build) >= FIRST_WITH_GPU_MIGRATION;
+    }
+
+    HostAbilities abilities() {
+        Map<Need.Kind, Set<String>> offers = new EnumMap<>(Need.Kind.class);
+        offers.put(Need.Kind.HARDWARE, hardware);
+        guardians.ifPresent(own -> offers.put(Need.Kind.GUARDIAN, own));
+        ConfigurationVersions.of(windows).ifPresent(versions -> offers.put(Need.Kind.VERSION, Set.copyOf(versions)));
+        if (!processorMaker.isEmpty()) {
+            offers.put(Need.Kind.PROCESSOR, Set.of(processorMaker));
+        }
+        return new HostAbilities(computer, offers, Map.of(), Set.of(), Optional.empty());
+    }
+
+    /** Whether the host itself meets a need. One that it does not meet, although it has the VM, is misread. */
+    boolean meets(Need need) {
+        return need.anyOf().stream().anyMatch(abilities().offers().getOrDefault(need.kind(), Set.of())::contains);
+    }
+}

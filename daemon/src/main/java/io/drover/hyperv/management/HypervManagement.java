@@ -1,0 +1,92 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.Connections;
+import io.drover.hyperv.guests.Definitions;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hypervisor.HostManagement;
+import io.drover.model.HostedVm;
+import io.drover.model.Survey;
+import io.drover.model.VmSpec;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsOrder;
+import io.drover.model.WindowsRole;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** What Hyper-V and Windows offer beyond running VMs. */
+public final class HypervManagement implements HostManagement {
+    private final HostCalls calls;
+    private final Connections connections;
+    private final Definitions definitions;
+    private final FailoverCluster cluster;
+    private final Surveyor surveyor;
+    private final FileServers fileServers;
+    private final Supplier<List<SystemFacts>> lastPoll;
+    private volatile Optional<List<String>> switches = Optional.empty();
+
+    public HypervManagement(
+            HostCalls calls,
+            Inventory inventory,
+            Connections connections,
+            Definitions definitions,
+            FileServers fileServers,
+            Supplier<List<SystemFacts>> lastPoll) {
+        this.calls = calls;
+        this.connections = connections;
+        this.definitions = definitions;
+        this.cluster = new FailoverCluster(calls);
+        this.surveyor = new Surveyor(calls, inventory, connections, cluster);
+        this.fileServers = fileServers;
+        this.lastPoll = lastPoll;
+    }
+
+    @Override
+    public Survey survey(boolean withGuests) {
+        Survey survey = surveyor.survey(withGuests);
+        definitions.doubt(survey.vms().stream()
+                .collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::definition, (one, other) -> one)));
+        switches = Optional.of(List.copyOf(connections.names()));
+        return survey;
+    }
+
+    /** Returns the names of the host's switches at the last survey. */
+    public Optional<List<String>> switches() {
+        return switches;
+    }
+
+    @Override
+    public void lookCloser() {
+        surveyor.lookCloser();
+    }
+
+    @Override
+    public int closeHandles(VmSpec vm) {
+        boolean isOfAnother = vm.traits().isKnown() && !vm.traits().host().equalsIgnoreCase(HostOffers.computer(calls));
+        return isOfAnother ? fileServers.close(vm) : 0;
+    }
+
+    @Override
+    public Optional<WindowsCluster> windowsCluster() {
+        return cluster.look(lastPoll.get().stream()
+                .collect(Collectors.toMap(SystemFacts::guid, SystemFacts::name, (one, other) -> one)));
+    }
+
+    @Override
+    public void obey(WindowsOrder order) {
+        cluster.obey(order);
+    }
+
+    @Override
+    public WindowsRole.Owners roleOwners(String role) {
+        return cluster.owners(role);
+    }
+
+    @Override
+    public void removeRole(String role) {
+        cluster.removeRole(role);
+    }
+}

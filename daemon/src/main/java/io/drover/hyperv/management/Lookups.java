@@ -1,0 +1,70 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hypervisor.HypervisorException;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps answers that take a call for each VM or disk. A survey uses what is known and notes what is missing, and the
+ * missing is asked for a few at a time. Thread-safe.
+ */
+final class Lookups<V> {
+    private static final Logger LOG = LoggerFactory.getLogger(Lookups.class);
+    private static final int AT_A_TIME = 50;
+
+    /** What is looked up changes rarely, and only by an administrator. */
+    private static final Duration KEPT = Duration.ofHours(1);
+
+    private static final Duration RETRY_AFTER = Duration.ofMinutes(5);
+
+    private final Function<String, V> ask;
+    private final Map<String, Answer<V>> answers = new ConcurrentHashMap<>();
+    private final Set<String> missing = ConcurrentHashMap.newKeySet();
+
+    /** An answer, with the {@link System#nanoTime} at which it is asked for again. */
+    private record Answer<V>(Optional<V> value, long until) {
+        boolean isOlderThan(Duration overdue) {
+            return System.nanoTime() - until > overdue.toNanos();
+        }
+    }
+
+    /** Takes the call, which may throw {@link HypervisorException} or {@link CimException}. */
+    Lookups(Function<String, V> ask) {
+        this.ask = ask;
+    }
+
+    Optional<V> get(String key) {
+        want(key);
+        return Optional.ofNullable(answers.get(key)).flatMap(Answer::value);
+    }
+
+    /** Notes a key as missing, unless its answer is recent. */
+    void want(String key) {
+        Answer<V> known = answers.get(key);
+        if (known == null || known.isOlderThan(Duration.ZERO)) {
+            missing.add(key);
+        }
+    }
+
+    /** Asks for some of what is missing. After a failure, the last answer stays. */
+    void catchUp() {
+        answers.values().removeIf(answer -> answer.isOlderThan(KEPT));
+        for (String key : missing.stream().limit(AT_A_TIME).toList()) {
+            missing.remove(key);
+            try {
+                answers.put(key, new Answer<>(Optional.of(ask.apply(key)), System.nanoTime() + KEPT.toNanos()));
+            } catch (HypervisorException | CimException e) {
+                LOG.debug("{}: {}", key, e.getMessage());
+                Optional<V> last = Optional.ofNullable(answers.get(key)).flatMap(Answer::value);
+                answers.put(key, new Answer<>(last, System.nanoTime() + RETRY_AFTER.toNanos()));
+            }
+        }
+    }
+}

@@ -1,0 +1,189 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.AllSettings;
+import io.drover.hyperv.guests.Connections;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.host.DiskReach;
+import io.drover.hyperv.setup.ConfigurationVersions;
+import io.drover.model.DiskSpec;
+import io.drover.model.GuestState;
+import io.drover.model.HostedVm;
+import io.drover.model.Need;
+import io.drover.model.Shares;
+import io.drover.model.Survey;
+import io.drover.model.Tie;
+import io.drover.model.VmTraits;
+import io.drover.model.WindowsRole;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Describes all VMs of a host, with what ties each to it and what it needs of another. Thread-safe. */
+public final class Surveyor {
+    /** A host's hardware and keys change rarely. */
+    private static final Duration OFFERS_KEPT = Duration.ofSeconds(30);
+
+    /** Hyper-V allows 50 checkpoints. A longer chain is a loop. */
+    private static final int CHAIN_MAX = 64;
+
+    private final HostCalls calls;
+    private final Inventory inventory;
+    private final Connections connections;
+    private final FailoverCluster cluster;
+    private final Lookups<String> parents;
+    private final Lookups<Long> sizes;
+    private final Lookups<List<String>> guardians;
+    private @Nullable HostOffers offers;
+    private long offersAt;
+
+    public Surveyor(HostCalls calls, Inventory inventory, Connections connections, FailoverCluster cluster) {
+        this.calls = calls;
+        this.inventory = inventory;
+        this.connections = connections;
+        this.cluster = cluster;
+        this.parents = new Lookups<>(new DiskReach(calls)::parentOf);
+        this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf);
+        this.guardians = new Lookups<>(new Guardians(calls)::of);
+    }
+
+    /** See {@link HostManagement#survey}. */
+    public Survey survey(boolean withGuests) {
+        List<SystemFacts> systems = inventory.systems();
+        HostOffers host = offers();
+        AllSettings settings = new AllSettings(calls);
+        Map<String, Set<String>> switches = connections.byVm();
+        Map<String, Optional<WindowsRole>> roles = cluster.roles();
+        Map<String, GuestIdentity> guests = withGuests ? GuestIdentity.byVm(calls) : Map.of();
+        // Without its guardians, a VM that is new here would pass for one that can start anywhere.
+        systems.forEach(system -> settings.tpm(system.guid()).ifPresent(guardians::want));
+        guardians.catchUp();
+        List<HostedVm> vms = new ArrayList<>();
+        for (SystemFacts system : systems) {
+            String guid = system.guid();
+            GuestIdentity guest = guests.getOrDefault(guid, GuestIdentity.UNKNOWN);
+            vms.add(new HostedVm(
+                    system.name(),
+                    guid,
+                    settings.definition(guid),
+                    system.state(),
+                    system.hasMemory() && system.memory() > 0 ? system.memory() : settings.startupMemory(guid),
+                    settings.processors(guid),
+                    settings.disks(guid).stream().map(this::disk).toList(),
+                    List.copyOf(switches.getOrDefault(guid, Set.of())),
+                    devices(settings, guid),
+                    traits(system, settings, host, roles.containsKey(guid)),
+                    system.isReplica(),
+                    roles.getOrDefault(guid, Optional.empty()),
+                    guest.name(),
+                    guest.addresses()));
+        }
+        return new Survey(vms, host.abilities());
+    }
+
+    /** See {@link HostManagement#lookCloser}. */
+    void lookCloser() {
+        parents.catchUp();
+        sizes.catchUp();
+    }
+
+    private synchronized HostOffers offers() {
+        if (offers == null || System.nanoTime() - offersAt > OFFERS_KEPT.toNanos()) {
+            offers = HostOffers.read(calls);
+            offersAt = System.nanoTime();
+        }
+        return offers;
+    }
+
+    /** Only a local disk's size matters, because only that one needs room when its VM moves. */
+    private DiskSpec disk(String path) {
+        return new DiskSpec(path, path.toLowerCase(Locale.ROOT).endsWith("vhd") ? "vhd" : "vhdx")
+                .withSize(Shares.isShared(path) ? 0 : sizes.get(path).orElse(0L));
+    }
+
+    private static List<String> devices(AllSettings settings, String guid) {
+        Map<String, Boolean> devices = Map.of(
+                "dynamic memory",
+                settings.hasDynamicMemory(guid),
+                "TPM",
+                settings.tpm(guid).isPresent(),
+                "pass-through disk",
+                settings.hasPassThroughDisk(guid),
+                "DDA",
+                settings.hasAssignedDevice(guid),
+                "GPU partition",
+                settings.hasGpuPartition(guid),
+                "Fibre Channel",
+                settings.hasFibreChannel(guid),
+                "shared disk",
+                settings.hasSharedDisk(guid));
+        return devices.keySet().stream().filter(devices::get).sorted().toList();
+    }
+
+    /** A host that cannot read a VM's definition shows it without devices, which must not be taken for the truth. */
+    private VmTraits traits(SystemFacts system, AllSettings settings, HostOffers host, boolean isRole) {
+        String guid = system.guid();
+        if (system.isStorageLost() || settings.definition(guid).isEmpty() || settings.startupMemory(guid) == 0) {
+            return VmTraits.UNKNOWN;
+        }
+        Map<Tie, Boolean> ties = Map.of(
+                Tie.ROLE,
+                isRole,
+                Tie.PASS_THROUGH_DISK,
+                settings.hasPassThroughDisk(guid),
+                Tie.ASSIGNED_DEVICE,
+                settings.hasAssignedDevice(guid),
+                Tie.LOCAL_FILES,
+                !Shares.isShared(settings.definition(guid))
+                        || settings.disks(guid).stream().anyMatch(this::isLocal),
+                Tie.GPU_PARTITION,
+                settings.hasGpuPartition(guid) && !host.migratesGpuPartitions(),
+                Tie.SHARED_DISK,
+                settings.hasSharedDisk(guid));
+        return new VmTraits(
+                host.computer(),
+                settings.hasDynamicMemory(guid) ? settings.startupMemory(guid) : 0,
+                ties.keySet().stream().filter(ties::get).toList(),
+                needs(system, settings, host),
+                0);
+    }
+
+    /** Follows a differencing disk to its base, as far as the parents are known. */
+    private boolean isLocal(String disk) {
+        String link = disk;
+        for (int i = 0; i < CHAIN_MAX && Shares.isShared(link); i++) {
+            link = parents.get(link).orElse("");
+        }
+        return !link.isEmpty() && !Shares.isShared(link);
+    }
+
+    private List<Need> needs(SystemFacts system, AllSettings settings, HostOffers host) {
+        String guid = system.guid();
+        List<Need> needs = new ArrayList<>();
+        if (ConfigurationVersions.isKnown(settings.version(guid))) {
+            needs.add(new Need(Need.Kind.VERSION, List.of(settings.version(guid))));
+        }
+        // A shielded VM gets its key from a service, which no host's own keys say anything about.
+        settings.tpm(guid)
+                .flatMap(guardians::get)
+                .map(all -> new Need(Need.Kind.GUARDIAN, all))
+                .filter(host::meets)
+                .ifPresent(needs::add);
+        if (system.state() != GuestState.OFF && !host.processorMaker().isEmpty()) {
+            needs.add(new Need(Need.Kind.PROCESSOR, List.of(host.processorMaker())));
+        }
+        if (settings.hasGpuPartition(guid) && host.meets(Need.GPU_PARTITIONS)) {
+            needs.add(Need.GPU_PARTITIONS);
+        }
+        if (settings.hasFibreChannel(guid) && host.meets(Need.FIBRE_CHANNEL)) {
+            needs.add(Need.FIBRE_CHANNEL);
+        }
+        return needs;
+    }
+}

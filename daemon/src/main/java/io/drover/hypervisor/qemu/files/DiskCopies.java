@@ -1,0 +1,295 @@
+package io.drover.hypervisor.qemu.files;
+
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.Objection;
+import io.drover.hypervisor.qemu.files.DiskCopy.Side;
+import io.drover.hypervisor.qemu.files.DiskCopy.Surplus;
+import io.drover.hypervisor.qemu.qmp.QemuFailure;
+import io.drover.model.ByteCount;
+import io.drover.model.DiskSpec;
+import io.drover.model.Severity;
+import io.drover.model.VmSpec;
+import io.drover.model.VmSpecBuilder;
+import java.io.IOException;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.NoSuchFileException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps track of the disks that exist twice, through any crash. Thread-safe.
+ *
+ * <p>Each of the two files has a note beside it, {@code FILE.moving}, which every host that reaches the file can see.
+ * It keeps a guest from starting on a partial or outdated file. The host that wrote the note also lists it in its own
+ * folder, and deletes the file that the record has made needless. No file is deleted without its note.
+ */
+public final class DiskCopies {
+    private static final Logger LOG = LoggerFactory.getLogger(DiskCopies.class);
+
+    private final Path folder;
+
+    /** The copies that are being made, by ID. */
+    private final Set<String> active = ConcurrentHashMap.newKeySet();
+
+    public DiskCopies(Path root) {
+        // VM names never start with a dot.
+        this.folder = root.resolve(".copies");
+    }
+
+    /**
+     * Returns a specification with the files that its guest has to open.
+     *
+     * @throws HypervisorException if one of them is not the file that the record means
+     */
+    public static VmSpec withCurrentDisks(VmSpec recorded) {
+        return VmSpecBuilder.builder(recorded)
+                .disks(recorded.disks().stream().map(DiskCopies::current).toList())
+                .build();
+    }
+
+    /** See {@link #withCurrentDisks}. */
+    public static DiskSpec current(DiskSpec recorded) {
+        Optional<DiskCopy> found;
+        try {
+            found = noteBeside(recorded);
+        } catch (IOException e) {
+            throw QemuFailure.ofFile("read '" + noteOf(recorded) + "'", e);
+        }
+        if (found.isEmpty()) {
+            return recorded;
+        }
+        DiskCopy note = found.get();
+        if (!note.disk(note.side()).isSameCopy(recorded)) {
+            throw new HypervisorException(
+                    HypervisorException.Kind.STORAGE_UNREACHABLE,
+                    "'" + recorded.path() + "' on this host was left by a move and is not the current disk",
+                    "use the host that has the disk; if you know better, delete '" + noteOf(recorded) + "'");
+        }
+        return note.isSwitched() ? note.copy() : recorded;
+    }
+
+    /** Returns what keeps a disk from being copied to its place on this host. Changes nothing. */
+    public static Optional<Objection> objection(VmSpec recorded, DiskSpec copy) {
+        Path file = Path.of(copy.path());
+        if (!file.isAbsolute()) {
+            return objection("'" + file + "' is no path on a Linux host", "name a path that begins with /");
+        }
+        try {
+            if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isAbandoned(recorded, copy)) {
+                return objection("'" + file + "' exists already", "delete that file, or name another place");
+            }
+        } catch (IOException e) {
+            return objection("'" + file + "' cannot be examined: " + e, "name another place");
+        }
+        Path above = Stream.iterate(file.resolveSibling(""), Objects::nonNull, Path::getParent)
+                .filter(Files::exists)
+                .findFirst()
+                .orElseThrow();
+        if (!Files.isDirectory(above) || !Files.isWritable(above)) {
+            return objection(
+                    "the agent cannot write into '" + above + "'",
+                    "give it that folder (ReadWritePaths= under systemd), or name another place");
+        }
+        long free = above.toFile().getUsableSpace();
+        // Only a warning, because the empty parts of a disk take no room.
+        return free >= copy.size()
+                ? Optional.empty()
+                : Optional.of(new Objection(
+                        "NO_RESOURCES",
+                        "'" + above + "' has " + ByteCount.text(free) + " free, and '" + file + "' may need "
+                                + ByteCount.text(copy.size()),
+                        "make room there",
+                        Severity.WARNING));
+    }
+
+    private static Optional<Objection> objection(String text, String remedy) {
+        return Optional.of(Objection.blocking("STORAGE_UNREACHABLE", text, remedy));
+    }
+
+    /** Whether the file at a disk's path is the one that the source's QEMU has open, so that it need not move. */
+    public static boolean isShared(DiskSpec recorded) {
+        try {
+            return current(recorded).equals(recorded) && DiskFiles.isInUse(Path.of(recorded.path()));
+        } catch (IOException | HypervisorException e) {
+            return false;
+        }
+    }
+
+    /** Whether an earlier move of this VM left the file, and nobody needs it. */
+    private static boolean isAbandoned(VmSpec recorded, DiskSpec disk) throws IOException {
+        Optional<DiskCopy> note = noteBeside(disk);
+        return note.isPresent()
+                && note.get().surplus(recorded) == (note.get().side() == Side.COPY ? Surplus.COPY : Surplus.ORIGINAL)
+                && !DiskFiles.isInUse(Path.of(disk.path()));
+    }
+
+    /**
+     * Writes the notes, and creates the empty copy if it belongs on this host. Call {@link #ended} even if this fails.
+     *
+     * @param recorded the VM before the move
+     */
+    public synchronized void begin(VmSpec recorded, DiskCopy move) {
+        active.add(move.id());
+        try {
+            if (move.side() != Side.ORIGINAL) {
+                QemuFailure.refuseFor(
+                        "copy '" + move.original().path() + "'",
+                        objection(recorded, move.copy()).stream().toList());
+            }
+            Files.createDirectories(folder);
+            DiskFiles.replace(folder.resolve(move.id()), move.toJson());
+            if (move.side() != Side.COPY) {
+                write(move.about(Side.ORIGINAL));
+            }
+            if (move.side() != Side.ORIGINAL) {
+                create(recorded, move.about(Side.COPY));
+            }
+        } catch (IOException e) {
+            throw QemuFailure.ofFile(
+                    "copy '" + move.original().path() + "' to '" + move.copy().path() + "'", e);
+        }
+    }
+
+    private static void create(VmSpec recorded, DiskCopy move) throws IOException {
+        Path file = Path.of(move.copy().path());
+        Files.createDirectories(file.resolveSibling(""));
+        if (Files.exists(file) && isAbandoned(recorded, move.copy())) {
+            DiskFiles.delete(file);
+        }
+        write(move);
+        try {
+            DiskFiles.create(move.copy());
+        } catch (FileAlreadyExistsException e) {
+            DiskFiles.delete(noteOf(move.copy())); // The file is somebody else's.
+            throw e;
+        }
+    }
+
+    /** Sends whoever opens the original on to the copy. The guest must not write to either meanwhile. */
+    public static void noteSwitch(DiskCopy move) {
+        try {
+            write(move.about(Side.ORIGINAL).switched());
+        } catch (IOException e) {
+            throw QemuFailure.ofFile("write '" + noteOf(move.original()) + "'", e);
+        }
+    }
+
+    /** Whether {@link #noteSwitch} has taken effect. */
+    public static boolean isSwitched(DiskCopy move) throws IOException {
+        return ownNote(move, Side.ORIGINAL).filter(DiskCopy::isSwitched).isPresent();
+    }
+
+    /** Notes that this process no longer works on these copies. */
+    public void ended(List<DiskCopy> moves) {
+        moves.forEach(move -> active.remove(move.id()));
+    }
+
+    /** Returns the copies that nobody works on and that are not settled. */
+    public List<DiskCopy> unsettled() {
+        List<DiskCopy> found = new ArrayList<>();
+        for (String id : Objects.requireNonNullElse(folder.toFile().list(), new String[0])) {
+            try {
+                if (!id.contains(".") && !active.contains(id)) {
+                    found.add(DiskCopy.fromJson(Files.readAllBytes(folder.resolve(id))));
+                }
+            } catch (IOException e) {
+                LOG.debug("{} cannot be read", folder.resolve(id), e);
+            }
+        }
+        return found;
+    }
+
+    /**
+     * Deletes the needless file, if it is this host's to delete, and then the notes. Does nothing while that file is
+     * open or the record lags.
+     *
+     * @param recorded from a record that was read after the move had ended; empty if the VM has been removed
+     */
+    public synchronized void settle(DiskCopy listed, Optional<VmSpec> recorded) throws IOException {
+        DiskCopy move = isSwitched(listed) ? listed.switched() : listed;
+        Surplus surplus = recorded.map(move::surplus).orElse(Surplus.UNKNOWN);
+        // Only the original's note can tell that the guest never went over to the copy.
+        if (surplus == Surplus.COPY
+                && move.side() == Side.BOTH
+                && ownNote(move, Side.ORIGINAL).isEmpty()) {
+            surplus = Surplus.UNKNOWN;
+        }
+        if (surplus == Surplus.NONE_YET) {
+            return;
+        }
+        if (surplus == Surplus.UNKNOWN) {
+            warnOfFilesLeft(move);
+        } else {
+            Side needless = surplus == Surplus.ORIGINAL ? Side.ORIGINAL : Side.COPY;
+            if (!remove(move, needless)) {
+                return;
+            }
+            removeNote(move, needless == Side.ORIGINAL ? Side.COPY : Side.ORIGINAL);
+        }
+        Files.deleteIfExists(folder.resolve(move.id()));
+    }
+
+    /** Returns false if the file is still open. */
+    private static boolean remove(DiskCopy move, Side side) throws IOException {
+        if (ownNote(move, side).isPresent()) {
+            Path file = Path.of(move.disk(side).path());
+            if (Files.exists(file) && DiskFiles.isInUse(file)) {
+                return false;
+            }
+            DiskFiles.delete(file);
+            DiskFiles.delete(noteOf(move.disk(side)));
+            LOG.info("vm {}: deleted '{}', which a move has left", move.vm(), file);
+        }
+        return true;
+    }
+
+    private static void removeNote(DiskCopy move, Side side) throws IOException {
+        if (ownNote(move, side).isPresent()) {
+            DiskFiles.delete(noteOf(move.disk(side)));
+        }
+    }
+
+    private static void warnOfFilesLeft(DiskCopy move) throws IOException {
+        for (Side side : List.of(Side.ORIGINAL, Side.COPY)) {
+            if (ownNote(move, side).isPresent()) {
+                LOG.warn(
+                        "vm {}: a move has left '{}', and the record does not say whether it is needed; it stays",
+                        move.vm(),
+                        move.disk(side).path());
+            }
+        }
+    }
+
+    /** A later move may have replaced the note, and with it the file. The other host's file is never touched. */
+    private static Optional<DiskCopy> ownNote(DiskCopy move, Side side) throws IOException {
+        return move.side() == side || move.side() == Side.BOTH
+                ? noteBeside(move.disk(side)).filter(note -> note.id().equals(move.id()) && note.side() == side)
+                : Optional.empty();
+    }
+
+    private static Optional<DiskCopy> noteBeside(DiskSpec disk) throws IOException {
+        try {
+            return Optional.of(DiskCopy.fromJson(Files.readAllBytes(noteOf(disk))));
+        } catch (NoSuchFileException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static void write(DiskCopy note) throws IOException {
+        DiskFiles.replace(noteOf(note.disk(note.side())), note.toJson());
+    }
+
+    private static Path noteOf(DiskSpec disk) {
+        return Path.of(disk.path() + ".moving");
+    }
+}

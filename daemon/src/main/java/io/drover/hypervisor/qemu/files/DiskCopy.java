@@ -1,0 +1,96 @@
+package io.drover.hypervisor.qemu.files;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.hypervisor.qemu.qmp.Json;
+import io.drover.model.DiskSpec;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.util.UUID;
+
+/**
+ * A disk that exists twice because it is being moved. The VM's record says which of the two files counts.
+ *
+ * @param id unique; also names QEMU's job and block node
+ * @param side which of the two files this is about
+ * @param isSwitched whether the guest has gone over to the copy on its own host, which it does before the record knows
+ */
+public record DiskCopy(String id, VmId vm, DiskSpec original, DiskSpec copy, Side side, boolean isSwitched) {
+    /** The files that one host looks after. */
+    public enum Side {
+        ORIGINAL,
+        COPY,
+        BOTH
+    }
+
+    /** Which file the record has made needless. */
+    enum Surplus {
+        ORIGINAL,
+        COPY,
+        /** The record has yet to learn of the switch. */
+        NONE_YET,
+        /** The record names neither file, or both, so nothing is known. */
+        UNKNOWN
+    }
+
+    /** Starts a new copy. */
+    public static DiskCopy of(VmId vm, DiskSpec original, DiskSpec copy, Side side) {
+        String id = "copy" + UUID.randomUUID().toString().replace("-", "").substring(0, 20);
+        return new DiskCopy(id, vm, original, copy, side, false);
+    }
+
+    /**
+     * Decides which file can go. One goes only if the record names the other.
+     *
+     * @param recorded from a record that was read after the move had ended
+     */
+    Surplus surplus(VmSpec recorded) {
+        boolean namesOriginal = recorded.disks().stream().anyMatch(original::isSameCopy);
+        boolean namesCopy = recorded.disks().stream().anyMatch(copy::isSameCopy);
+        if (namesOriginal == namesCopy || !recorded.id().equals(vm)) {
+            return Surplus.UNKNOWN;
+        }
+        if (namesCopy) {
+            return Surplus.ORIGINAL;
+        }
+        return isSwitched ? Surplus.NONE_YET : Surplus.COPY;
+    }
+
+    /** Returns the file of one side. */
+    DiskSpec disk(Side which) {
+        return which == Side.ORIGINAL ? original : copy;
+    }
+
+    DiskCopy about(Side which) {
+        return new DiskCopy(id, vm, original, copy, which, isSwitched);
+    }
+
+    DiskCopy switched() {
+        return new DiskCopy(id, vm, original, copy, side, true);
+    }
+
+    byte[] toJson() {
+        ObjectNode note = Json.object().put("id", id).put("vm", vm.value());
+        note.put("side", side.name()).put("switched", isSwitched);
+        note.set("original", SpecFile.toJson(original));
+        note.set("copy", SpecFile.toJson(copy));
+        return Json.text(note).getBytes(StandardCharsets.UTF_8);
+    }
+
+    static DiskCopy fromJson(byte[] content) throws IOException {
+        JsonNode note = Json.read(content);
+        try {
+            return new DiskCopy(
+                    note.path("id").asText(),
+                    new VmId(note.path("vm").asText()),
+                    SpecFile.disk(note.path("original")),
+                    SpecFile.disk(note.path("copy")),
+                    Side.valueOf(note.path("side").asText()),
+                    note.path("switched").asBoolean());
+        } catch (IllegalArgumentException e) {
+            throw new IOException(e.getMessage(), e);
+        }
+    }
+}

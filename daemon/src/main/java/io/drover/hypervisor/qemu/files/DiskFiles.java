@@ -1,0 +1,125 @@
+package io.drover.hypervisor.qemu.files;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.sun.nio.file.ExtendedOpenOption;
+import io.drover.hypervisor.qemu.host.HostProgram;
+import io.drover.hypervisor.qemu.qmp.Json;
+import io.drover.model.DiskSpec;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.channels.FileLock;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFilePermissions;
+
+/** Opens, creates and examines the files of disks. */
+public final class DiskFiles {
+    /** Direct access needs whole blocks. */
+    private static final long BLOCK = 4096;
+
+    /** QEMU locks single bytes in this range of a disk that it has open. */
+    private static final long LOCKS_FROM = 100;
+
+    private static final long LOCKS_BYTES = 200;
+
+    private DiskFiles() {}
+
+    /**
+     * Describes a disk to QEMU. The lock keeps a guest from running twice, and passes to a migration target only when
+     * the target runs. The host's cache is bypassed, because it would go stale while another host writes.
+     */
+    public static ObjectNode node(String name, DiskSpec disk) {
+        ObjectNode node =
+                Json.object().put("driver", driver(disk)).put("node-name", name).put("discard", "unmap");
+        node.putObject("cache").put("direct", allowsDirectAccess(disk));
+        node.putObject("file")
+                .put("driver", "file")
+                .put("filename", disk.path())
+                .put("locking", "on");
+        return node;
+    }
+
+    /**
+     * Describes a copy that a running guest is to switch to. A raw one is opened as a plain file: QEMU 7.2 lets the
+     * guest's waiting writes go before the raw driver may write, and then aborts.
+     */
+    public static ObjectNode nodeToSwitchTo(String name, DiskSpec disk) {
+        ObjectNode node = node(name, disk);
+        if (driver(disk).equals("raw")) {
+            node.setAll((ObjectNode) node.remove("file"));
+        }
+        return node;
+    }
+
+    /** Returns QEMU's name of a disk's format. */
+    public static String driver(DiskSpec disk) {
+        return disk.isUefiVariables() ? "raw" : disk.format();
+    }
+
+    /** Some local file systems, such as tmpfs, do not. QEMU then drops the cache when a guest arrives. */
+    private static boolean allowsDirectAccess(DiskSpec disk) {
+        try (FileChannel file =
+                FileChannel.open(Path.of(disk.path()), StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
+            return !driver(disk).equals("raw") || file.size() % BLOCK == 0;
+        } catch (IOException | UnsupportedOperationException e) {
+            return false; // Java reports a refused direct access as either. QEMU reports a missing file itself.
+        }
+    }
+
+    /**
+     * Creates an empty, sparse disk of its recorded size.
+     *
+     * @throws java.nio.file.FileAlreadyExistsException if there is a file already
+     */
+    static void create(DiskSpec disk) throws IOException {
+        Path file = Path.of(disk.path());
+        Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
+        HostProgram.run(
+                "create '" + file + "'",
+                "check that qemu-img is installed and that the folder has room",
+                "qemu-img",
+                "create",
+                "-q",
+                "-f",
+                driver(disk),
+                disk.path(),
+                Long.toString(disk.size()));
+        sync(file.resolveSibling(""));
+    }
+
+    /** Whether a QEMU on any host has the disk open. */
+    static synchronized boolean isInUse(Path disk) throws IOException {
+        try (FileChannel file = FileChannel.open(disk, StandardOpenOption.WRITE);
+                FileLock lock = file.tryLock(LOCKS_FROM, LOCKS_BYTES, false)) {
+            return lock == null;
+        }
+    }
+
+    /** Replaces a small file atomically, so that it outlasts a loss of power. */
+    static void replace(Path file, byte[] content) throws IOException {
+        Path next = file.resolveSibling(file.getFileName() + ".new");
+        try {
+            Files.write(next, content);
+            sync(next);
+            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(next);
+        }
+        sync(file.resolveSibling(""));
+    }
+
+    /** Deletes a file, so that it does not return after a loss of power. */
+    static void delete(Path file) throws IOException {
+        if (Files.deleteIfExists(file)) {
+            sync(file.resolveSibling(""));
+        }
+    }
+
+    static void sync(Path fileOrFolder) throws IOException {
+        try (FileChannel channel = FileChannel.open(fileOrFolder.toAbsolutePath(), StandardOpenOption.READ)) {
+            channel.force(true);
+        }
+    }
+}

@@ -1,0 +1,256 @@
+package io.drover.hypervisor.qemu.guests;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.qemu.qmp.QemuFailure;
+import io.drover.hypervisor.qemu.qmp.QmpConnection;
+import io.drover.hypervisor.qemu.qmp.RunState;
+import io.drover.model.GuestState;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.ExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
+
+/** Starts, pauses and stops a guest. */
+public final class GuestExecution {
+    private static final Duration CANCEL_DEADLINE = Duration.ofSeconds(10);
+    private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(5).toNanos();
+    private static final int HOLD_TRIES_MAX = 5;
+
+    /** How often to check during a shutdown that the stop is still wanted. */
+    private static final Duration ASK_EVERY = Duration.ofMillis(200);
+
+    /** How often the switches are told where a guest is. The rounds last 3 s, since a new port may take one to open. */
+    public static final int ANNOUNCEMENTS = 9;
+
+    private GuestExecution() {}
+
+    /** Boots the guest from its disks unless it is already running. */
+    public static void start(QemuHost host, QemuGuest guest, VmSpec spec) {
+        Optional<RunState> now = guest.observe();
+        if (now.isPresent()) {
+            if (now.get().state() == GuestState.RUNNING) {
+                return;
+            }
+            throw refused("start", guest, now.get(), "resume it, or forget or stop it first");
+        }
+        if (guest.folder().isSaved()) {
+            throw QemuFailure.refused(
+                    "start VM '" + guest.vm() + "'",
+                    "it is SAVED here",
+                    "restore it, or forget its saved memory first");
+        }
+        guest.folder().dropMemory();
+        host.launch(guest, spec, false);
+        if (!spec.networks().isEmpty()) {
+            announce(guest);
+        }
+    }
+
+    /**
+     * After a failover the switches still send a silent guest's frames to the old host. After a migration QEMU announces
+     * the guest by itself. The numbers are its defaults, in milliseconds.
+     */
+    private static void announce(QemuGuest guest) {
+        guest.tell(
+                "announce-self",
+                QmpConnection.arguments()
+                        .put("initial", 50)
+                        .put("step", 100)
+                        .put("max", 550)
+                        .put("rounds", ANNOUNCEMENTS));
+    }
+
+    /** Pauses the guest. On return it is not running and will not resume on its own. */
+    public static void pause(QemuGuest guest) {
+        guest.setHeld(true);
+        for (int tries = 0; tries < HOLD_TRIES_MAX; tries++) {
+            RunState now = present(guest, "pause");
+            if (now.state() == GuestState.RUNNING) {
+                markLetGo(guest, now);
+                cutDiskConnections(guest);
+                guest.ask("stop");
+            } else if (now.state() == GuestState.INCOMING) {
+                guest.ask("stop"); // Revokes an earlier command to run on arrival.
+                return;
+            } else if (now.isInLastPart()) {
+                abandonSending(guest); // The guest would resume on its own if the migration failed.
+            } else {
+                return;
+            }
+        }
+        throw new HypervisorException(
+                Kind.TIMEOUT, "cannot pause VM '" + guest.vm() + "': it does not stay held", "turn it off");
+    }
+
+    /** Cuts the connections to copies on other hosts. QEMU would wait for a dead host before it pauses or cancels. */
+    public static void cutDiskConnections(QemuGuest guest) {
+        ObjectNode arguments = QmpConnection.arguments();
+        ArrayNode instances = arguments.putArray("instances");
+        for (JsonNode instance : guest.ask("query-yank")) {
+            if (instance.path("type").asText().equals("block-node")) {
+                instances.add(instance);
+            }
+        }
+        if (!instances.isEmpty()) {
+            guest.tell("yank", arguments);
+        }
+    }
+
+    public static void resume(QemuGuest guest) {
+        guest.setHeld(false);
+        RunState now = present(guest, "resume");
+        new FrameRelay(guest).disconnect();
+        if (now.migration().equals(RunState.BEFORE_SWITCH_OVER)) {
+            abandonSending(guest); // The agent that would have let it go on has died.
+            now = present(guest, "resume");
+        }
+        if (now.state() == GuestState.RUNNING) {
+            markLetGo(guest, now);
+            return;
+        }
+        if (now.runState().equals(RunState.INCOMING)) {
+            throw refused("resume", guest, now, "wait until all of its state is here");
+        }
+        if (now.isInLastPart() || now.isMigrationActive()) {
+            throw refused("resume", guest, now, "wait for the end of the sending or cancel it");
+        }
+        guest.folder().dropMemory(); // The saved memory is about to become stale.
+        letGo(guest);
+    }
+
+    /** Tells the guest to run and verifies that it does. */
+    static void letGo(QemuGuest guest) {
+        guest.ask("cont");
+        RunState now = present(guest, "resume");
+        if (now.state() != GuestState.RUNNING) {
+            throw refused("resume", guest, now, "see the message of the guest");
+        }
+        markLetGo(guest, now);
+    }
+
+    /** Records in QEMU that the guest has run here, so it is never mistaken for a new arrival. */
+    public static void markLetGo(QemuGuest guest, RunState now) {
+        if (now.lateActivation()) {
+            guest.setCapability(false, "late-block-activate");
+        }
+    }
+
+    /** Requests a shutdown, then turns the guest off if it times out and the stop is still wanted. */
+    public static void stop(QemuGuest guest, Duration grace, BooleanSupplier isWanted) {
+        if (!isWanted.getAsBoolean()) {
+            return;
+        }
+        if (!grace.isZero() && runs(guest)) {
+            QmpConnection connection = guest.connection();
+            guest.ask("system_powerdown");
+            if (!isTurnedOff(connection, grace, isWanted)) {
+                return;
+            }
+        }
+        guest.end();
+    }
+
+    private static boolean runs(QemuGuest guest) {
+        try {
+            return guest.observe()
+                    .filter(now -> now.state() == GuestState.RUNNING)
+                    .isPresent();
+        } catch (HypervisorException e) {
+            if (e.kind() == Kind.UNREACHABLE) {
+                return false; // The guest cannot be asked to shut down, so it is turned off.
+            }
+            throw e;
+        }
+    }
+
+    /** Waits for a shutdown. Returns whether to turn off whatever remains of the guest. */
+    private static boolean isTurnedOff(QmpConnection connection, Duration grace, BooleanSupplier isWanted) {
+        long end = System.nanoTime() + grace.toNanos();
+        try {
+            for (long left = grace.toNanos(); left > 0; left = end - System.nanoTime()) {
+                if (!isWanted.getAsBoolean()) {
+                    return false;
+                }
+                if (hasEnded(connection, Math.min(left, ASK_EVERY.toNanos()))) {
+                    return true;
+                }
+            }
+            return isWanted.getAsBoolean();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new HypervisorException(Kind.FAILED, "interrupted while a guest was shutting down", "try again", e);
+        }
+    }
+
+    private static boolean hasEnded(QmpConnection connection, long nanos) throws InterruptedException {
+        try {
+            connection.ended().get(nanos, TimeUnit.NANOSECONDS);
+            return true;
+        } catch (ExecutionException e) {
+            return true;
+        } catch (TimeoutException e) {
+            return false;
+        }
+    }
+
+    /** Destroys an inactive copy. */
+    public static void forget(QemuGuest guest) {
+        Optional<RunState> now = guest.observe();
+        if (now.isPresent()) {
+            GuestState state = now.get().state();
+            if (state == GuestState.RUNNING
+                    || state == GuestState.PAUSED
+                    || now.get().isInLastPart()) {
+                throw refused("forget", guest, now.get(), "stop it first");
+            }
+        }
+        guest.end();
+        guest.folder().forget();
+    }
+
+    /** Cancels any outgoing migration and waits for it to end. */
+    public static void abandonSending(QemuGuest guest) {
+        long end = System.nanoTime() + CANCEL_DEADLINE.toNanos();
+        Optional<RunState> now = guest.observe();
+        while (now.isPresent() && isUnderWay(now.get())) {
+            if (System.nanoTime() - end > 0) {
+                throw new HypervisorException(
+                        Kind.TIMEOUT,
+                        "cannot end the sending of VM '" + guest.vm() + "': QEMU is still at it after "
+                                + CANCEL_DEADLINE.toSeconds() + " s",
+                        "look at the guest on both hosts");
+            }
+            guest.ask("migrate_cancel");
+            LockSupport.parkNanos(LOOK_AGAIN_NANOS); // Poll: another process's migration sends no events here.
+            now = guest.observe();
+        }
+    }
+
+    private static boolean isUnderWay(RunState now) {
+        return now.isMigrationActive()
+                || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
+    }
+
+    /** Returns the guest's state, or throws if it has no process. */
+    public static RunState present(QemuGuest guest, String act) {
+        return guest.observe()
+                .orElseThrow(() -> new HypervisorException(
+                        Kind.NO_SUCH_GUEST,
+                        "cannot " + act + " VM '" + guest.vm() + "': it has no process here",
+                        "start it, or look for it on the other hosts"));
+    }
+
+    /** Creates the error for an action that the guest's state does not allow. */
+    public static HypervisorException refused(String act, QemuGuest guest, RunState now, String remedy) {
+        return QemuFailure.refused(
+                act + " VM '" + guest.vm() + "'", "it is " + now.state() + " (" + now.runState() + ")", remedy);
+    }
+}

@@ -1,0 +1,102 @@
+package io.drover.hypervisor.qemu.guests;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.hypervisor.Restraint;
+import io.drover.hypervisor.qemu.files.GuestFolder;
+import io.drover.hypervisor.qemu.qmp.Json;
+import io.drover.hypervisor.qemu.qmp.RunState;
+import io.drover.model.GuestState;
+import io.drover.model.VmId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Controls this machine's QEMU guests through the monitor that each reserves for the guard. Their folders may be on a
+ * disk that has failed, so it finds them among the processes, by their plain names, and keeps its connections open.
+ */
+public final class QemuRestraint implements Restraint {
+    private static final Duration LOOK_DEADLINE = Duration.ofSeconds(1);
+
+    private final Path root;
+    private final GuestProcesses finder;
+    private volatile Map<VmId, List<ProcessHandle>> processes = Map.of();
+    private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
+
+    /** The latest query per guest. A guest is not queried again while one is pending. */
+    private final Map<VmId, CompletableFuture<Boolean>> asked = new ConcurrentHashMap<>();
+
+    public QemuRestraint(HypervisorConfig.Qemu config) {
+        this.root = GuestFolder.root(config.directory());
+        this.finder = new GuestProcesses(root);
+        Json.prepare();
+    }
+
+    @Override
+    public Map<VmId, CompletionStage<Boolean>> guests() {
+        Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
+        processes = finder.find();
+        for (VmId vm : processes.keySet()) {
+            found.put(vm, asked.compute(vm, (same, before) -> isOpen(before) ? before : ask(guest(vm))));
+        }
+        return found;
+    }
+
+    private static boolean isOpen(@Nullable CompletableFuture<Boolean> answer) {
+        return answer != null && !answer.isDone();
+    }
+
+    private static CompletableFuture<Boolean> ask(QemuGuest guest) {
+        return guest.observe(guest.connection())
+                .orTimeout(LOOK_DEADLINE.toNanos(), TimeUnit.NANOSECONDS)
+                .handle((now, failure) -> {
+                    if (failure != null) {
+                        throw unknown(guest.vm(), failure);
+                    }
+                    // An incoming guest may be set to run on arrival; one in the final phase may resume on its own.
+                    boolean maySoon = now.state() == GuestState.INCOMING
+                            || (now.isInLastPart() && !now.migration().equals(RunState.COMPLETED));
+                    return now.state() == GuestState.RUNNING || maySoon;
+                });
+    }
+
+    private static HypervisorException unknown(VmId vm, Throwable cause) {
+        return new HypervisorException(
+                Kind.UNREACHABLE,
+                "QEMU of VM '" + vm + "' does not say whether it executes: " + cause,
+                "check whether its process hangs on its storage",
+                cause);
+    }
+
+    @Override
+    public void hold(VmId vm) {
+        GuestExecution.pause(guest(vm));
+    }
+
+    @Override
+    public void kill(VmId vm) {
+        // A handle knows when its process began, and so never ends another one with the same number.
+        Optional.ofNullable(processes.get(vm.plain()))
+                .orElseGet(() -> finder.find().getOrDefault(vm.plain(), List.of()))
+                .forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private QemuGuest guest(VmId vm) {
+        return guests.computeIfAbsent(vm.plain(), name -> new QemuGuest(name, GuestFolder.ofGuard(root, name)));
+    }
+
+    @Override
+    public void close() {
+        guests.values().forEach(QemuGuest::close);
+    }
+}
