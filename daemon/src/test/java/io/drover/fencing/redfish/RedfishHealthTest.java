@@ -15,18 +15,15 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** With {@code -Ddrover.redfish=FOLDER}, the last test walks DMTF's mock-up public-rackmount1 in that folder. */
 @Tag("integration")
 class RedfishHealthTest {
     private static final JsonMapper JSON = new JsonMapper();
@@ -123,27 +120,34 @@ class RedfishHealthTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "drover.redfish", matches = ".+")
-    void theMockUpOfDmtfAsItIsAndWithOtherFaults() throws IOException {
-        Path mockUp = Path.of(System.getProperty("drover.redfish"));
-        try (Stream<Path> files = Files.walk(mockUp)) {
-            for (Path file : files.filter(each -> each.endsWith("index.json")).toList()) {
-                service.resources.put(
-                        ROOT + mockUp.relativize(file.getParent()), (ObjectNode) JSON.readTree(file.toFile()));
-            }
-        }
-        String system = "Systems/437XR1138R2";
-        assertThat(findings(system, "437XR1138R2"))
-                .satisfiesExactly(
-                        disk -> assertThat(disk).isEqualTo("warning: SATA Bay 2 says Warning"),
-                        supply -> assertThat(supply).startsWith("warning: Power Supply Bay 1"));
+    void faultsAreFoundInEveryKindOfPartAndNamedOnce() throws IOException {
+        String failed = "'Status': {'Health': 'Critical'}";
+        serve(
+                "Systems/1",
+                "{'SerialNumber': 'S1', 'Processors': @Sockets, 'Memory': @Memory, 'Storage': @Arrays,"
+                        + " 'SimpleStorage': @Adapters, 'Links': {'Chassis': [@Chassis]}, " + failed + "}");
+        serve("Sockets", "{'Members': [@Socket]}");
+        serve("Socket", "{'Name': 'Socket 2', " + failed + "}");
+        set("Dimm", "Health", "Critical");
+        serve("Arrays", "{'Members': [@Array]}");
+        serve("Array", "{'Name': 'Array', 'Drives': [@Drive], " + failed + "}");
+        serve("Drive", "{'Name': 'Drive 4', 'FailurePredicted': true}");
+        serve("Adapters", "{'Members': [@Adapter]}");
+        serve("Adapter", "{'Name': 'Adapter', 'Devices': [{'Name': 'Boot disk', " + failed + "}]}");
+        serve("Chassis", "{'PowerSubsystem': @Power, 'Power': @OlderPower, 'ThermalSubsystem': @Cooling}");
+        set("Supply", "Health", "Warning");
+        serve("OlderPower", "{'PowerSupplies': [{'Name': 'The same supply', 'Status': {'Health': 'Warning'}}]}");
+        serve("Cooling", "{'Fans': @Fans}");
+        serve("Fans", "{'Members': [@Fan]}");
+        serve("Fan", "{'Name': 'Fan 3', " + failed + "}");
 
-        set(system + "/Memory/DIMM2", "Health", "Critical");
-        set(system + "/Processors/CPU1", "Health", "Critical");
-        set("Chassis/1U/ThermalSubsystem/Fans/Bay1", "Health", "Critical");
-        assertThat(findings(system, "437XR1138R2"))
-                .hasSize(5)
-                .filteredOn(text -> text.startsWith("critical"))
-                .hasSize(2);
+        assertThat(findings("Systems/1", "S1"))
+                .containsExactly(
+                        "critical: Socket 2 says Critical",
+                        "critical: DIMM A2 says Critical",
+                        "warning: Drive 4 predicts its failure",
+                        "warning: Boot disk says Critical",
+                        "warning: Supply 1 says Warning",
+                        "warning: Fan 3 says Critical");
     }
 }
