@@ -46,7 +46,7 @@ public final class Caller {
     record Answer(int status, String text) {
         Element xml() {
             try {
-                DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+                DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
                 factory.setNamespaceAware(true);
                 return factory.newDocumentBuilder()
                         .parse(new ByteArrayInputStream(text.getBytes(StandardCharsets.UTF_8)))

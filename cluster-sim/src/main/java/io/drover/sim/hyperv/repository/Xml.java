@@ -22,6 +22,9 @@ public final class Xml {
     /** Traversing deeper documents could overflow the stack. */
     private static final int DEPTH_MAX = 100;
 
+    /** Making a parser costs more than parsing a request. */
+    private static final ThreadLocal<DocumentBuilder> PARSER = ThreadLocal.withInitial(Xml::newParser);
+
     private Xml() {}
 
     /** Returns the root of a document, if it is well formed. */
@@ -36,7 +39,15 @@ public final class Xml {
 
     private static Optional<Element> parse(InputSource source) {
         try {
-            DocumentBuilderFactory factory = DocumentBuilderFactory.newInstance();
+            return Optional.of(PARSER.get().parse(source).getDocumentElement());
+        } catch (SAXException | IOException e) {
+            return Optional.empty();
+        }
+    }
+
+    private static DocumentBuilder newParser() {
+        try {
+            DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setNamespaceAware(true);
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
             factory.setFeature("http://apache.org/xml/features/disallow-doctype-decl", true);
@@ -45,9 +56,7 @@ public final class Xml {
             factory.setExpandEntityReferences(false);
             DocumentBuilder builder = factory.newDocumentBuilder();
             builder.setErrorHandler(new Quiet());
-            return Optional.of(builder.parse(source).getDocumentElement());
-        } catch (SAXException | IOException e) {
-            return Optional.empty();
+            return builder;
         } catch (ParserConfigurationException e) {
             throw new IllegalStateException("this JVM has no parser for XML that can be made safe", e);
         }

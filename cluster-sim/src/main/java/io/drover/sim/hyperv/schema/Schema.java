@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** All classes of a host, by namespace. Immutable. */
 public final class Schema {
@@ -23,6 +24,8 @@ public final class Schema {
     /** The namespace of a file server. */
     public static final String SMB = "root/Microsoft/Windows/SMB";
 
+    private static final Map<Boolean, Schema> LOADED = new ConcurrentHashMap<>();
+
     private final Map<String, Map<String, SchemaClass>> namespaces = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
 
     Schema(Collection<SchemaClass> classes) {
@@ -34,12 +37,12 @@ public final class Schema {
     }
 
     /**
-     * Loads the Windows Server classes.
+     * Loads the Windows Server classes, once for each process.
      *
      * @param withNewer whether to include the properties added after Windows Server 2019
      */
     public static Schema load(boolean withNewer) {
-        return new SchemaFiles(withNewer).load();
+        return LOADED.computeIfAbsent(withNewer, unused -> new SchemaFiles(withNewer).load());
     }
 
     /** Returns whether a namespace exists, ignoring case. */

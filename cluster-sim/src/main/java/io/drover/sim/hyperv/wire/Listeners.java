@@ -13,6 +13,11 @@ public final class Listeners {
         T open(InetSocketAddress address) throws IOException;
     }
 
+    static {
+        // Without this, an answer's last packet waits 40 ms for the client's delayed ACK. The JDK reads it once.
+        System.setProperty("sun.net.httpserver.nodelay", "true");
+    }
+
     private Listeners() {}
 
     /**

@@ -7,7 +7,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import javax.xml.datatype.DatatypeConfigurationException;
 import javax.xml.datatype.DatatypeFactory;
 import org.w3c.dom.Element;
 
@@ -148,17 +147,13 @@ record SoapRequest(
 
     /** Parses an XML Schema duration. Years and months are allowed, though no client uses them here. */
     private static Duration duration(String text) {
-        try {
-            javax.xml.datatype.Duration read = DatatypeFactory.newInstance().newDuration(text);
-            long days = 365L * read.getYears() + 30L * read.getMonths() + read.getDays();
-            return Duration.ofDays(days)
-                    .plusHours(read.getHours())
-                    .plusMinutes(read.getMinutes())
-                    .plusSeconds(read.getSeconds())
-                    .multipliedBy(read.getSign());
-        } catch (DatatypeConfigurationException e) {
-            throw new IllegalStateException("this JVM has no data types of XML Schema", e);
-        }
+        javax.xml.datatype.Duration read = DatatypeFactory.newDefaultInstance().newDuration(text);
+        long days = 365L * read.getYears() + 30L * read.getMonths() + read.getDays();
+        return Duration.ofDays(days)
+                .plusHours(read.getHours())
+                .plusMinutes(read.getMinutes())
+                .plusSeconds(read.getSeconds())
+                .multipliedBy(read.getSign());
     }
 
     private static Duration timeout(Element header) {
