@@ -2,10 +2,14 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.model.Event;
+import io.drover.model.Labelled;
+import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
+import io.drover.model.Severity;
+import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
-import java.util.Locale;
 
 /** Turns events into messages. */
 final class EventCodec {
@@ -13,16 +17,34 @@ final class EventCodec {
 
     static io.drover.proto.v1.Event toProto(Event event) {
         Reason reason = event.reason();
-        return io.drover.proto.v1.Event.newBuilder()
+        return withKind(io.drover.proto.v1.Event.newBuilder(), reason)
                 .setAt(Times.toProto(event.at()))
                 .setOrigin(event.origin().value())
                 .setSequence(event.sequence())
                 .setSeverity(Enums.SEVERITY.toProto(reason.severity()))
-                .setTopic(reason.topic().name().toLowerCase(Locale.ROOT))
+                .setTopic(reason.topic().label())
                 .setSubject(reason.subject())
                 .setText(reason.text())
                 .setOperation(reason.operation().map(OperationId::value).orElse(""))
                 .setActor(reason.actor().orElse(""))
                 .build();
+    }
+
+    /** Returns an event with its kind, also if the agent that recorded it is too old to name one. */
+    static io.drover.proto.v1.Event typed(io.drover.proto.v1.Event event) {
+        if (!event.getKind().isEmpty()) {
+            return event;
+        }
+        Severity severity = Enums.SEVERITY.find(event.getSeverity()).orElse(Severity.INFO);
+        return Labelled.find(Topic.class, event.getTopic())
+                .map(topic -> OlderSentences.event(severity, topic, event.getSubject(), event.getText()))
+                .map(reason -> withKind(event.toBuilder(), reason).build())
+                .orElse(event);
+    }
+
+    private static io.drover.proto.v1.Event.Builder withKind(io.drover.proto.v1.Event.Builder event, Reason reason) {
+        reason.host().map(NodeId::value).ifPresent(event::setHost);
+        reason.silence().map(Times::toProto).ifPresent(event::setSilence);
+        return event.setKind(reason.kind().label());
     }
 }

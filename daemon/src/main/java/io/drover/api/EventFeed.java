@@ -1,6 +1,7 @@
 package io.drover.api;
 
 import io.drover.api.events.EventJournal;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
 import io.drover.proto.client.EventFilter;
@@ -109,7 +110,10 @@ public final class EventFeed {
                     }
                     synchronized (newest) {
                         // An older agent ignores the filters.
-                        theirs.getEventsList().stream().filter(filter).forEach(newest::add);
+                        theirs.getEventsList().stream()
+                                .filter(filter)
+                                .map(EventCodec::typed)
+                                .forEach(newest::add);
                         while (newest.size() > limit) {
                             newest.remove();
                         }
@@ -167,6 +171,7 @@ public final class EventFeed {
                 .setOrigin(self.value())
                 .setSeverity(Severity.SEVERITY_WARNING)
                 .setTopic("operation")
+                .setKind(EventKind.OPERATION.label())
                 .setSubject("events")
                 .setText(events + " events are missing here: they came faster than they were read")
                 .build();

@@ -121,7 +121,7 @@ final class EventWatch {
         public void onNext(WatchEventsResponse value) {
             synchronized (EventWatch.this) {
                 if (stream != null && !ended) {
-                    theirs.add(new Theirs(value.getEvent(), stream));
+                    theirs.add(new Theirs(EventCodec.typed(value.getEvent()), stream));
                 }
             }
             drain();

@@ -1,6 +1,8 @@
 package io.drover.api;
 
+import io.drover.model.EventKind;
 import io.drover.model.TimeOrder;
+import io.drover.model.Topic;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
@@ -9,18 +11,16 @@ import io.drover.proto.v1.Outage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Tells a failure from the events of all nodes. It knows events by how they begin. Pure. */
+/** Tells a failure from the events of all nodes. Pure. */
 final class Incidents {
     /** Failures that are no further apart belong to one incident. */
     private static final Duration GAP = Duration.ofMinutes(5);
@@ -30,12 +30,16 @@ final class Incidents {
 
     private static final int EVENTS_MAX = 500;
 
-    private static final Pattern STOPS = Pattern.compile(
-            "has no owner|was found not running|is given back|is (silent|stalled) on |is paused because the lease|is turned off on \\S+:"
-                    + "|is stopped on .* because its host is failing");
-    private static final Pattern GOES_ON = Pattern.compile("(?:starts|is resumed|is restored|works again) on (\\S+)$");
-    private static final Pattern UNHEARD =
-            Pattern.compile("(?:no report|no renewal seen by [^:]*?) for ([0-9]{1,9})(?:\\.[0-9]+)? s");
+    private static final Set<EventKind> STOPS = EnumSet.of(
+            EventKind.VM_LOST_ITS_HOST,
+            EventKind.VM_CRASHED,
+            EventKind.VM_GIVEN_BACK,
+            EventKind.VM_HUNG,
+            EventKind.VM_PAUSED_FOR_LEASE,
+            EventKind.VM_TURNED_OFF_FOR_LEASE,
+            EventKind.VM_STOPPED_FOR_FAILING_HOST);
+    private static final Set<EventKind> GOES_ON =
+            EnumSet.of(EventKind.VM_STARTED, EventKind.VM_RESUMED, EventKind.VM_RESTORED, EventKind.VM_WORKS_AGAIN);
 
     private Incidents() {}
 
@@ -66,7 +70,7 @@ final class Incidents {
 
     private static boolean isFailure(Event event) {
         return switch (event.getTopic()) {
-            case "vm" -> isBad(event) && STOPS.matcher(event.getText()).lookingAt();
+            case "vm" -> isBad(event) && isOneOf(STOPS, event);
             case "fencing", "evacuation" -> isBad(event);
             case "health" -> event.getSeverity() == io.drover.proto.v1.Severity.SEVERITY_ERROR;
             default -> false;
@@ -99,7 +103,7 @@ final class Incidents {
         Incident.Builder incident = Incident.newBuilder()
                 .setSummary(summary(failures, outages))
                 .addAllProofs(between(events, span.first(), end)
-                        .filter(Incidents::isProof)
+                        .filter(event -> is(EventKind.NODE_FENCED, event))
                         .toList())
                 .addAllOutages(outages)
                 .addAllToDo(problems)
@@ -113,8 +117,16 @@ final class Incidents {
         return incident.build();
     }
 
-    private static boolean isProof(Event event) {
-        return event.getTopic().equals("fencing") && event.getText().startsWith("is fenced");
+    private static boolean is(EventKind kind, Event event) {
+        return event.getKind().equals(kind.label());
+    }
+
+    private static boolean isOneOf(Set<EventKind> kinds, Event event) {
+        return kinds.stream().anyMatch(kind -> is(kind, event));
+    }
+
+    private static String hostOf(Event event) {
+        return event.hasHost() ? event.getHost() : event.getOrigin();
     }
 
     private static String summary(List<Event> failures, List<Outage> outages) {
@@ -141,15 +153,12 @@ final class Incidents {
         between(events, span.first(), Instant.MAX)
                 .filter(event -> event.getTopic().equals("vm"))
                 .forEach(event -> {
-                    Matcher goesOn = GOES_ON.matcher(event.getText());
                     Outage.Builder outage = open.get(event.getSubject());
-                    if (outage != null && goesOn.lookingAt()) {
+                    if (outage != null && isOneOf(GOES_ON, event)) {
                         Duration length = Duration.between(Times.fromProto(outage.getSince()), at(event));
-                        outage.setTarget(goesOn.group(1)).setLength(Times.toProto(length));
+                        outage.setTarget(hostOf(event)).setLength(Times.toProto(length));
                         open.remove(event.getSubject());
-                    } else if (outage == null
-                            && !at(event).isAfter(span.last())
-                            && STOPS.matcher(event.getText()).lookingAt()) {
+                    } else if (outage == null && !at(event).isAfter(span.last()) && isOneOf(STOPS, event)) {
                         Outage.Builder begun = begun(event, span, events);
                         all.add(begun);
                         open.put(event.getSubject(), begun);
@@ -160,25 +169,24 @@ final class Incidents {
 
     /** The outage of a lost host's VM began with the host's last report, long before the VM was given up. */
     private static Outage.Builder begun(Event stop, Span span, List<Event> events) {
-        List<String> words = List.of(stop.getText().split("[\\s,:;]+", -1));
-        Outage.Builder outage = Outage.newBuilder().setVm(stop.getSubject()).setSince(stop.getAt());
-        if (!stop.getText().startsWith("has no owner")) {
-            boolean namesHost = stop.getText().startsWith("is s");
-            return outage.setSource(namesHost ? words.get(words.indexOf("on") + 1) : stop.getOrigin());
+        String host = hostOf(stop);
+        Outage.Builder outage =
+                Outage.newBuilder().setVm(stop.getSubject()).setSource(host).setSince(stop.getAt());
+        if (!is(EventKind.VM_LOST_ITS_HOST, stop)) {
+            return outage;
         }
-        for (Event news : between(events, span.first().minus(GAP), at(stop)).toList()) {
-            // A new coordinator has had no report at all, but the voters know of the last renewal.
-            OptionalLong silence = UNHEARD.matcher(news.getText())
-                    .results()
-                    .mapToLong(found -> Long.parseLong(found.group(1)))
-                    .max();
-            boolean isMissed = news.getTopic().equals("node") && silence.isPresent();
-            boolean isFirstWord =
-                    news.getTopic().equals("fencing") && outage.getSource().isEmpty();
-            if (words.contains(news.getSubject()) && (isMissed || isFirstWord)) {
-                outage.setSource(news.getSubject()).setSince(Times.toProto(at(news).minusSeconds(silence.orElse(0))));
-            }
-        }
+        List<Event> ofHost = between(events, span.first().minus(GAP), at(stop))
+                .filter(event -> event.getSubject().equals(host))
+                .toList();
+        ofHost.stream()
+                .filter(event -> is(EventKind.NODE_ISOLATED, event) && event.hasSilence())
+                .reduce((earlier, later) -> later)
+                // A new coordinator has had no report at all, but the voters know of the last renewal.
+                .or(() -> ofHost.stream()
+                        .filter(event -> event.getTopic().equals(Topic.FENCING.label()))
+                        .findFirst())
+                .ifPresent(missed -> outage.setSince(Times.toProto(
+                        at(missed).minusSeconds(missed.getSilence().getSeconds()))));
         return outage;
     }
 

@@ -1,23 +1,28 @@
 package io.drover.model;
 
 import io.drover.model.text.Printable;
+import java.time.Duration;
 import java.util.Optional;
 
 /**
  * Explains a decision or change. The same reason feeds the log, events and responses to operators.
  *
  * @param subject the name of the node, VM or operation concerned
- * @param text what changed and why, as one sentence without a full stop
+ * @param text what changed and why, as one sentence without a full stop; only people read it
  * @param operation the operation it belongs to
  * @param actor the requester; empty for automatic actions
+ * @param host where a VM stopped or went on, if that need not be the node that reports it
+ * @param silence how long a node that is missed has not been heard
  */
 public record Reason(
         Severity severity,
-        Topic topic,
+        EventKind kind,
         String subject,
         String text,
         Optional<OperationId> operation,
-        Optional<String> actor) {
+        Optional<String> actor,
+        Optional<NodeId> host,
+        Optional<Duration> silence) {
     /** The subject of a reason that concerns the whole cluster. */
     public static final String CLUSTER = "cluster";
 
@@ -28,17 +33,44 @@ public record Reason(
     }
 
     /** Creates a reason without an operation. */
+    public static Reason of(Severity severity, EventKind kind, Object subject, String text) {
+        return new Reason(
+                severity,
+                kind,
+                subject.toString(),
+                text,
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty());
+    }
+
+    /** Creates a reason for a caller that does not name its kind yet. */
     public static Reason of(Severity severity, Topic topic, Object subject, String text) {
-        return new Reason(severity, topic, subject.toString(), text, Optional.empty(), Optional.empty());
+        return OlderSentences.event(severity, topic, subject.toString(), text);
+    }
+
+    public Topic topic() {
+        return kind.topic();
     }
 
     /** Returns a copy that belongs to an operation. */
     public Reason in(OperationId operation) {
-        return new Reason(severity, topic, subject, text, Optional.of(operation), actor);
+        return new Reason(severity, kind, subject, text, Optional.of(operation), actor, host, silence);
     }
 
     /** Returns a copy attributed to an actor. */
     public Reason by(String actor) {
-        return new Reason(severity, topic, subject, text, operation, Optional.of(actor));
+        return new Reason(severity, kind, subject, text, operation, Optional.of(actor), host, silence);
+    }
+
+    /** Returns a copy that names the VM's host. */
+    public Reason on(NodeId host) {
+        return new Reason(severity, kind, subject, text, operation, actor, Optional.of(host), silence);
+    }
+
+    /** Returns a copy that says how long the node has not been heard. */
+    public Reason silentFor(Duration silence) {
+        return new Reason(severity, kind, subject, text, operation, actor, host, Optional.of(silence));
     }
 }

@@ -1,7 +1,7 @@
 package io.drover.model;
 
 /** What a reason is about. */
-public enum Topic {
+public enum Topic implements Labelled {
     /** A node's state. */
     NODE,
 

@@ -3,10 +3,10 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
-import io.drover.model.NodeId;
-import io.drover.model.Reason;
+import io.drover.coordination.codec.Enums;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Outage;
@@ -16,17 +16,21 @@ import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
+/** The events are those of release 0.3.0, which have no kind. */
 class IncidentsTest {
     private static final Instant NOON = Instant.parse("2030-01-01T12:00:00Z");
 
     private final List<Event> events = new ArrayList<>();
 
     private void at(long second, Severity severity, Topic topic, String subject, String text) {
-        events.add(EventCodec.toProto(new io.drover.model.Event(
-                NOON.plusSeconds(second),
-                new NodeId("hv2"),
-                events.size() + 1,
-                Reason.of(severity, topic, subject, text))));
+        events.add(EventCodec.typed(Event.newBuilder()
+                .setAt(Times.toProto(NOON.plusSeconds(second)))
+                .setOrigin("hv2")
+                .setSeverity(Enums.SEVERITY.toProto(severity))
+                .setTopic(topic.label())
+                .setSubject(subject)
+                .setText(text)
+                .build()));
     }
 
     @BeforeEach

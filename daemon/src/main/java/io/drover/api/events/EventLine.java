@@ -6,7 +6,10 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
 import io.drover.model.Event;
+import io.drover.model.EventKind;
+import io.drover.model.Labelled;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
@@ -15,6 +18,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.time.DateTimeException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
@@ -40,6 +44,7 @@ final class EventLine {
             json.writeStringField("origin", event.origin().value());
             json.writeStringField("severity", reason.severity().name());
             json.writeStringField("topic", reason.topic().name());
+            json.writeStringField("kind", reason.kind().label());
             json.writeStringField("subject", reason.subject());
             json.writeStringField("text", reason.text());
             if (reason.operation().isPresent()) {
@@ -47,6 +52,12 @@ final class EventLine {
             }
             if (reason.actor().isPresent()) {
                 json.writeStringField("actor", reason.actor().get());
+            }
+            if (reason.host().isPresent()) {
+                json.writeStringField("host", reason.host().get().value());
+            }
+            if (reason.silence().isPresent()) {
+                json.writeStringField("silence", reason.silence().get().toString());
             }
             json.writeEndObject();
         } catch (IOException e) {
@@ -59,24 +70,38 @@ final class EventLine {
     static Optional<Event> read(String line) {
         try {
             Map<String, String> fields = fields(line);
-            Reason reason = new Reason(
-                    Severity.valueOf(required(fields, "severity")),
-                    Topic.valueOf(required(fields, "topic")),
-                    required(fields, "subject"),
-                    required(fields, "text"),
-                    Optional.ofNullable(fields.get("operation")).map(OperationId::new),
-                    Optional.ofNullable(fields.get("actor")));
             return Optional.of(new Event(
                     Instant.parse(required(fields, "at")),
                     new NodeId(required(fields, "origin")),
                     Long.parseLong(required(fields, "sequence")),
-                    reason));
+                    reason(fields)));
         } catch (JsonProcessingException | IllegalArgumentException | DateTimeException e) {
             // Any malformed line is skipped.
             return Optional.empty();
         } catch (IOException e) {
             throw new UncheckedIOException("reading an event from memory", e);
         }
+    }
+
+    private static Reason reason(Map<String, String> fields) {
+        Severity severity = Severity.valueOf(required(fields, "severity"));
+        Topic topic = Topic.valueOf(required(fields, "topic"));
+        String subject = required(fields, "subject");
+        String text = required(fields, "text");
+        String kind = fields.get("kind");
+        Reason told = kind == null
+                ? OlderSentences.event(severity, topic, subject, text)
+                : Reason.of(
+                        severity, Labelled.find(EventKind.class, kind).orElse(EventKind.general(topic)), subject, text);
+        return new Reason(
+                severity,
+                told.kind(),
+                subject,
+                text,
+                Optional.ofNullable(fields.get("operation")).map(OperationId::new),
+                Optional.ofNullable(fields.get("actor")),
+                Optional.ofNullable(fields.get("host")).map(NodeId::new).or(told::host),
+                Optional.ofNullable(fields.get("silence")).map(Duration::parse).or(told::silence));
     }
 
     private static Map<String, String> fields(String line) throws IOException {

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.api.events.EventFollower.Notice;
 import io.drover.model.Event;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
@@ -301,6 +302,31 @@ class EventJournalTest {
             }
             assertThatExceptionOfType(RequestException.class).isThrownBy(() -> journal.follow(0, () -> {}));
         }
+    }
+
+    @Test
+    void aStoredEventKeepsItsKindHostAndSilence() {
+        Reason reason = Reason.of(Severity.WARNING, EventKind.VM_HUNG, "db", "starts on hv9")
+                .on(NODE)
+                .silentFor(Duration.ofMillis(2500));
+        Event event = new Event(NOW, NODE, 1, reason);
+
+        assertThat(EventLine.read(EventLine.write(event))).contains(event);
+    }
+
+    @Test
+    void eventsOfOlderAndNewerReleasesAreRead() {
+        String line = """
+                {"sequence":1,"at":"2030-01-01T12:00:00Z","origin":"hv2","severity":"WARNING","topic":"VM",KIND\
+                "subject":"db","text":"has no owner: node1 is gone"}""";
+        Reason older = EventLine.read(line.replace("KIND", "")).orElseThrow().reason();
+        Reason newer = EventLine.read(line.replace("KIND", "\"kind\":\"vm_cloned\","))
+                .orElseThrow()
+                .reason();
+
+        assertThat(older.kind()).isEqualTo(EventKind.VM_LOST_ITS_HOST);
+        assertThat(older.host()).contains(new NodeId("node1"));
+        assertThat(newer.kind()).isEqualTo(EventKind.VM);
     }
 
     private EventJournal open() {

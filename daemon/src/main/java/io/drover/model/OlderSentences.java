@@ -1,0 +1,86 @@
+package io.drover.model;
+
+import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+
+/**
+ * Recognizes what releases up to 0.3.0 sent and stored only as sentences. No other class may read Drover's own English.
+ * The patterns describe those releases, so they stay as they are when a message is reworded. Pure.
+ */
+public final class OlderSentences {
+    /** A group in a pattern is the VM's host. */
+    private static final List<Beginning<EventKind>> EVENTS = List.of(
+            new Beginning<>(EventKind.NODE_ISOLATED, "\\w+ -> Isolated"),
+            new Beginning<>(EventKind.NODE_FENCED, "is fenced"),
+            new Beginning<>(EventKind.VM_LOST_ITS_HOST, "has no owner[^:]*: (\\S+)"),
+            new Beginning<>(EventKind.VM_CRASHED, "was found not running"),
+            new Beginning<>(EventKind.VM_GIVEN_BACK, "is given back"),
+            new Beginning<>(EventKind.VM_HUNG, "is (?:silent|stalled) on ([^\\s:]+)"),
+            new Beginning<>(EventKind.VM_PAUSED_FOR_LEASE, "is paused because the lease"),
+            new Beginning<>(EventKind.VM_TURNED_OFF_FOR_LEASE, "is turned off on \\S+:"),
+            new Beginning<>(
+                    EventKind.VM_STOPPED_FOR_FAILING_HOST, "is stopped on (\\S+) .* because its host is failing"),
+            new Beginning<>(EventKind.VM_STARTED, "starts on (\\S+)$"),
+            new Beginning<>(EventKind.VM_RESUMED, "is resumed on (\\S+)$"),
+            new Beginning<>(EventKind.VM_RESTORED, "is restored on (\\S+)$"),
+            new Beginning<>(EventKind.VM_WORKS_AGAIN, "works again on (\\S+)$"));
+
+    private static final Pattern SILENCE =
+            Pattern.compile("(?:no report|no renewal seen by [^:]*?) for ([0-9]{1,9})(?:\\.[0-9]+)? s");
+
+    /** What a sentence means if it begins in a certain way. */
+    private record Beginning<T>(T meaning, Pattern pattern) {
+        Beginning(T meaning, String pattern) {
+            this(meaning, Pattern.compile(pattern));
+        }
+    }
+
+    /** What a sentence means, and the name that the pattern has found in it, or nothing. */
+    private record Recognized<T>(T meaning, String name) {}
+
+    private OlderSentences() {}
+
+    /** Returns an event with what its sentence tells. Most have only the general kind of their topic. */
+    public static Reason event(Severity severity, Topic topic, String subject, String text) {
+        Recognized<EventKind> found = first(EVENTS, text)
+                .filter(each -> each.meaning().topic() == topic)
+                .orElse(new Recognized<>(EventKind.general(topic), ""));
+        Optional<Duration> silence = SILENCE.matcher(text)
+                .results()
+                .map(seconds -> Duration.ofSeconds(Long.parseLong(seconds.group(1))))
+                .max(Comparator.naturalOrder());
+        return new Reason(
+                severity,
+                found.meaning(),
+                subject,
+                text,
+                Optional.empty(),
+                Optional.empty(),
+                node(found.name()),
+                silence);
+    }
+
+    private static Optional<NodeId> node(String name) {
+        try {
+            return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));
+        } catch (IllegalArgumentException noName) {
+            return Optional.empty();
+        }
+    }
+
+    private static <T> Optional<Recognized<T>> first(List<Beginning<T>> beginnings, String sentence) {
+        for (Beginning<T> each : beginnings) {
+            Matcher matcher = each.pattern().matcher(sentence);
+            if (matcher.lookingAt()) {
+                return Optional.of(new Recognized<>(
+                        each.meaning(),
+                        matcher.groupCount() == 0 ? "" : matcher.group(1).strip()));
+            }
+        }
+        return Optional.empty();
+    }
+}
