@@ -336,6 +336,7 @@ public final class StatusResponses {
                 .setName(vm.id().value())
                 .setState(Enums.VM_STATE.toProto(condition.state()))
                 .setMessage(condition.message())
+                .setCause(condition.cause().label())
                 .setNode(
                         vm.phase() instanceof Phase.Stopped
                                 ? ""

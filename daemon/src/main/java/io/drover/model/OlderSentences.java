@@ -64,6 +64,11 @@ public final class OlderSentences {
                 silence);
     }
 
+    /** Returns the cause in the message of a VM's status, as far as any program went by it. */
+    public static Cause cause(String message) {
+        return message.startsWith("waiting for capacity") ? Cause.NO_CAPACITY : Cause.NONE;
+    }
+
     private static Optional<NodeId> node(String name) {
         try {
             return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));

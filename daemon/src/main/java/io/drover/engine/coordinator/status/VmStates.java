@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
@@ -53,17 +54,22 @@ public final class VmStates {
      * @param message what the VM is waiting for or what is wrong; empty if there is nothing to report
      * @param waits whether the VM should run, runs nowhere and cannot be started now; the message says why
      */
-    public record Condition(VmState state, String message, boolean waits) {
-        /** Creates the condition of a VM that is not waiting for placement. */
-        public Condition(VmState state, String message) {
-            this(state, message, false);
-        }
-    }
+    public record Condition(VmState state, Cause cause, String message, boolean waits) {}
 
-    /** A state whose message is computed lazily, because that is the slower part. */
-    private record Found(VmState state, boolean waits, Supplier<String> message) {
+    private record Why(Cause cause, String message) {}
+
+    /** A state that is explained lazily, because that is the slower part. */
+    private record Found(VmState state, boolean waits, Supplier<Why> why) {
         Found(VmState state, Supplier<String> message) {
-            this(state, false, message);
+            this(state, Cause.NONE, message);
+        }
+
+        Found(VmState state, Cause cause, Supplier<String> message) {
+            this(state, false, () -> new Why(cause, message.get()));
+        }
+
+        static Found waiting(Cause cause, Supplier<String> message) {
+            return new Found(VmState.OFF, true, () -> new Why(cause, message.get()));
         }
     }
 
@@ -74,7 +80,8 @@ public final class VmStates {
 
     public Condition of(VmRecord vm) {
         Found found = find(vm);
-        return new Condition(found.state, found.message.get(), found.waits);
+        Why why = found.why.get();
+        return new Condition(found.state, why.cause, why.message, found.waits);
     }
 
     /** Returns a VM's state without computing the message. */
@@ -85,7 +92,7 @@ public final class VmStates {
     private Found find(VmRecord vm) {
         Phase phase = vm.phase();
         if (vm.failed() && !(phase instanceof Phase.Stopped && vm.desired() == DesiredState.OFF)) {
-            return new Found(VmState.FAILED, () -> failure(vm, view));
+            return new Found(VmState.FAILED, Cause.REPEATED_FAILURES, () -> failure(vm, view));
         }
         if (phase instanceof Phase.Migrating migrating) {
             return new Found(VmState.MIGRATING, () -> migrating(vm, migrating, view));
@@ -93,18 +100,19 @@ public final class VmStates {
             return placed(vm, placed.owner());
         } else if (phase instanceof Phase.Assigned assigned) {
             return isInContact(assigned.owner(), view)
-                    ? new Found(VmState.STARTING, () -> unclaimed(assigned.owner()))
-                    : new Found(
-                            VmState.OFF,
-                            true,
+                    ? new Found(VmState.STARTING, false, () -> unclaimed(assigned.owner()))
+                    : Found.waiting(
+                            Cause.HOST_OUT_OF_CONTACT,
                             () -> "waiting for " + assigned.owner()
                                     + ", which is out of contact and alone may have it");
         }
         return stopped(vm);
     }
 
-    private String unclaimed(NodeId owner) {
-        return round().busy().contains(owner) ? Starts.forSlot(view, owner) : "waiting for " + owner + " to start it";
+    private Why unclaimed(NodeId owner) {
+        return round().busy().contains(owner)
+                ? new Why(Cause.NO_SLOT, Starts.forSlot(view, owner))
+                : new Why(Cause.NONE, "waiting for " + owner + " to start it");
     }
 
     private Round round() {
@@ -131,7 +139,7 @@ public final class VmStates {
                 && Reports.guest(view, vm.id(), owner)
                         .filter(GuestReport::isInMemory)
                         .isEmpty()) {
-            return new Found(VmState.SAVED, () -> "waiting for " + owner + " to be resumed");
+            return new Found(VmState.SAVED, Cause.HOST_OUT_OF_SERVICE, () -> "waiting for " + owner + " to be resumed");
         }
         Optional<Found> unseen = unseen(vm, owner);
         if (unseen.isPresent()) {
@@ -147,13 +155,16 @@ public final class VmStates {
         GuestState state = guest.map(GuestReport::state).orElse(GuestState.OFF);
         String awaited = guest.map(GuestReport::waitsFor).orElse("");
         if (!awaited.isEmpty() && !state.isInMemory() && !vm.has(OutsideAct.Kind.SAVED)) {
-            return new Found(VmState.OFF, true, () -> "waiting for " + awaited);
+            return Found.waiting(Cause.HELD_UP, () -> "waiting for " + awaited);
         } else if (!awaited.isEmpty()
                 && state == GuestState.RUNNING
                 && message.get().isEmpty()) {
-            return new Found(VmState.RUNNING, () -> "busy with " + awaited);
+            return new Found(VmState.RUNNING, Cause.HELD_UP, () -> "busy with " + awaited);
         } else if (state == GuestState.SAVED && vm.has(OutsideAct.Kind.SAVED)) {
-            return new Found(VmState.SAVED, () -> "somebody has saved it, so the cluster does not restore it");
+            return new Found(
+                    VmState.SAVED,
+                    Cause.OUTSIDE_ACT,
+                    () -> "somebody has saved it, so the cluster does not restore it");
         }
         return switch (state) {
             case RUNNING -> new Found(VmState.RUNNING, () -> aside(vm, message.get()));
@@ -184,7 +195,7 @@ public final class VmStates {
                 && !view.settings().failover().isArmed(view.now())
                 && message.get().isEmpty();
         return isLeftAlone
-                ? new Found(VmState.OFF, true, () -> "waiting for an operator: it ended, and the cluster is disarmed")
+                ? Found.waiting(Cause.DISARMED, () -> "waiting for an operator: it ended, and the cluster is disarmed")
                 : new Found(VmState.STARTING, message);
     }
 
@@ -203,12 +214,15 @@ public final class VmStates {
             case DOWN ->
                 Optional.of(
                         vm.spec().isUnleased()
-                                ? new Found(VmState.UNMONITORED, () -> withoutLease(owner))
-                                : new Found(VmState.OFF, true, () -> owner + " is down; " + release(view)));
+                                ? new Found(VmState.UNMONITORED, Cause.HOST_DOWN, () -> withoutLease(owner))
+                                : Found.waiting(Cause.HOST_DOWN, () -> owner + " is down; " + release(view)));
             case ISOLATED ->
                 Optional.of(new Found(
                         VmState.UNMONITORED,
-                        () -> WaitReasons.forQuorum(view).orElseGet(() -> outOfContact(node, view))));
+                        false,
+                        () -> WaitReasons.forQuorum(view)
+                                .map(text -> new Why(Cause.NO_QUORUM, text))
+                                .orElseGet(() -> outOfContact(node, view))));
         };
     }
 
@@ -218,10 +232,15 @@ public final class VmStates {
                 + owner;
     }
 
-    private static String outOfContact(NodeView owner, ClusterView view) {
+    private static Why outOfContact(NodeView owner, ClusterView view) {
         return owner.record().fencing() == FencingState.FENCING
-                ? "waiting for fencing of " + owner.id() + ": " + NodeStates.fencingProgress(owner, view)
-                : owner.id() + " " + NodeStates.isolated(owner, view) + "; nothing proves that it does not run there";
+                ? new Why(
+                        Cause.FENCING,
+                        "waiting for fencing of " + owner.id() + ": " + NodeStates.fencingProgress(owner, view))
+                : new Why(
+                        Cause.HOST_OUT_OF_CONTACT,
+                        owner.id() + " " + NodeStates.isolated(owner, view)
+                                + "; nothing proves that it does not run there");
     }
 
     private static String release(ClusterView view) {
@@ -239,17 +258,20 @@ public final class VmStates {
                 ? new Found(VmState.OFF, () -> "")
                 : new Found(
                         VmState.RUNNING,
+                        Cause.OUTSIDE_ACT,
                         () -> "it is to be off and runs on " + node
                                 + ", where somebody may have started it by hand: 'drover vm stop "
                                 + vm.id().argument()
                                 + "' ends it, 'drover vm start " + vm.id().argument() + "' keeps it");
     }
 
-    private String waitsFor(VmRecord vm) {
+    private Why waitsFor(VmRecord vm) {
         if (NodeStates.isSettling(view)) {
-            return "waiting for the new coordinator to hear from all nodes";
+            return new Why(Cause.WHEREABOUTS_UNKNOWN, "waiting for the new coordinator to hear from all nodes");
         }
-        return Starts.answer(round(), vm) instanceof Starts.Answer.Waits waits ? waits.why() : "waiting to be started";
+        return Starts.answer(round(), vm) instanceof Starts.Answer.Waits waits
+                ? new Why(waits.cause(), waits.why())
+                : new Why(Cause.NONE, "waiting to be started");
     }
 
     private Map<VmId, String> brokenRules() {

@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.model.Cause;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
@@ -203,6 +204,7 @@ class FailoverTest extends FailoverFixture {
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()))
                 .isEqualTo(new VmStates.Condition(
                         VmState.OFF,
+                        Cause.HOST_DOWN,
                         "hv3 is down; automatic action is disarmed, so it is given to no other node",
                         true));
     }

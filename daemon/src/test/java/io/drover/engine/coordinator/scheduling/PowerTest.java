@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.Cause;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.ErrorKind;
@@ -197,7 +198,7 @@ class PowerTest {
         assertThat(condition(cluster).state()).isEqualTo(VmState.RUNNING);
         assertThat(condition(cluster).message()).startsWith("it is to be off and runs on hv1");
         assertThat(cluster.end(cluster.begin(Requests.stop("vm1"))).message()).isEqualTo("it is off");
-        assertThat(condition(cluster)).isEqualTo(new VmStates.Condition(VmState.OFF, ""));
+        assertThat(condition(cluster)).isEqualTo(new VmStates.Condition(VmState.OFF, Cause.NONE, "", false));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
@@ -200,6 +201,7 @@ class RelocationTest {
         cluster.ticks(10);
 
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()))
-                .isEqualTo(new VmStates.Condition(VmState.OFF, "waiting for a possible owner: hv2 is paused", true));
+                .isEqualTo(new VmStates.Condition(
+                        VmState.OFF, Cause.NO_POSSIBLE_OWNER, "waiting for a possible owner: hv2 is paused", true));
     }
 }

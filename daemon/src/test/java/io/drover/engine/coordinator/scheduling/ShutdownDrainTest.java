@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailbackMode;
@@ -167,7 +168,10 @@ class ShutdownDrainTest {
         assertThat(cluster.vm("vm1").desired()).isEqualTo(DesiredState.RUNNING);
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()))
                 .isEqualTo(new VmStates.Condition(
-                        VmState.OFF, "waiting for hv1, with which it was shut down and will start again", true));
+                        VmState.OFF,
+                        Cause.HOST_OUT_OF_SERVICE,
+                        "waiting for hv1, with which it was shut down and will start again",
+                        true));
         cluster.host("hv1").back();
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
+import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
@@ -44,7 +45,7 @@ public final class Starts {
         record Stay(Whereabouts.Runs where) implements Answer {}
 
         /** The VM must wait. The reason begins with {@code waiting}. */
-        record Waits(String why) implements Answer {}
+        record Waits(Cause cause, String why) implements Answer {}
     }
 
     /** Assigns every VM that should run but has no owner, or marks it failed after too many failures. */
@@ -116,28 +117,34 @@ public final class Starts {
         if (found instanceof Whereabouts.Runs runs) {
             return new Answer.Stay(runs);
         } else if (found.isUnsure()) {
-            return new Answer.Waits("waiting to know where it runs: " + found.text());
+            return new Answer.Waits(Cause.WHEREABOUTS_UNKNOWN, "waiting to know where it runs: " + found.text());
         }
         Optional<NodeId> behind = last.filter(node -> isBehind(round.view(), vm.id(), node));
         if (behind.isPresent()) {
             // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
-            return new Answer.Waits("waiting for " + behind.get() + ", which wrote that it is off, to report that too");
+            return new Answer.Waits(
+                    Cause.WHEREABOUTS_UNKNOWN,
+                    "waiting for " + behind.get() + ", which wrote that it is off, to report that too");
         }
         Optional<String> withheld = StartWishes.withheld(vm);
         if (withheld.isPresent()) {
-            return new Answer.Waits(withheld.get());
+            return new Answer.Waits(
+                    vm.has(OutsideAct.Kind.TAKEN_AWAY) ? Cause.OUTSIDE_ACT : Cause.MANUAL_START, withheld.get());
         }
         boolean asked = StartWishes.isAskedFor(round, vm.id());
         if (!asked && !round.isArmed()) {
-            return new Answer.Waits("waiting for an operator: the cluster is disarmed"
-                    + because(round.view().settings().failover().disarmReason()));
+            return new Answer.Waits(
+                    Cause.DISARMED,
+                    "waiting for an operator: the cluster is disarmed"
+                            + because(round.view().settings().failover().disarmReason()));
         }
         if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
-            return new Answer.Waits("waiting for an operator: its priority says that it is not started by itself");
+            return new Answer.Waits(
+                    Cause.MANUAL_START, "waiting for an operator: its priority says that it is not started by itself");
         }
         return ShutdownRules.awaited(round, vm)
-                .or(() -> StartOrder.awaited(round, vm.spec()))
-                .<Answer>map(Answer.Waits::new)
+                .<Answer>map(why -> new Answer.Waits(Cause.HOST_OUT_OF_SERVICE, why))
+                .or(() -> StartOrder.awaited(round, vm.spec()).map(why -> new Answer.Waits(Cause.DEPENDENCY, why)))
                 .orElseGet(() -> place(round, vm));
     }
 
@@ -174,7 +181,9 @@ public final class Starts {
         if (home.isPresent()) {
             Choice choice = Destinations.toStart(round, vm, Set.of(), home);
             return choice instanceof Choice.Nowhere nowhere
-                    ? new Answer.Waits("waiting for its host, because it is not protected: " + nowhere.text())
+                    ? new Answer.Waits(
+                            Cause.HOST_OUT_OF_SERVICE,
+                            "waiting for its host, because it is not protected: " + nowhere.text())
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
         Optional<NodeId> intended = round.memoryKept(vm.id()).or(() -> ShutdownRules.firstChoice(round, vm));
@@ -197,9 +206,9 @@ public final class Starts {
             return new Answer.Place(isPlanned ? new Choice.Chosen(chosen.target(), Destinations.RESERVED) : chosen);
         }
         if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
-            return new Answer.Waits(forSlot(round.view(), chosen.target()));
+            return new Answer.Waits(Cause.NO_SLOT, forSlot(round.view(), chosen.target()));
         }
-        return new Answer.Waits(WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice));
+        return WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice);
     }
 
     /** Returns the wait message for a node whose start slots are all in use. */
