@@ -2,12 +2,12 @@ package io.drover.disk;
 
 import io.drover.config.AgentConfig;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.node.Folder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
@@ -194,7 +194,7 @@ public final class DataDirectory implements AutoCloseable {
         return configured(config)
                 .map(name -> Reason.of(
                         Severity.WARNING,
-                        Topic.NODE,
+                        EventKind.NODE,
                         node,
                         "goes on as " + node + " of cluster " + identity.cluster()
                                 + ", whose data folder and VMs this host"

@@ -2,11 +2,11 @@ package io.drover.node;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -67,7 +67,7 @@ public final class HostLeave {
         if (leaves != isLeaving) {
             isLeaving = leaves;
             String what = leaves ? "this host shuts down" : "this host does not shut down after all";
-            log.tell(Reason.of(Severity.INFO, Topic.NODE, self, what));
+            log.tell(Reason.of(Severity.INFO, EventKind.NODE, self, what));
             changed.run();
         }
         List<VmId> here = guests.get();

@@ -5,12 +5,12 @@ import io.drover.coordination.Membership;
 import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeRecord;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Loop;
 import java.time.Duration;
@@ -136,7 +136,7 @@ final class Joining {
         if (!refusal.equals(Optional.of(found.why()))) {
             refusal = Optional.of(found.why());
             refusedSince = loop.instant();
-            ports.log().tell(Reason.of(Severity.WARNING, Topic.NODE, self.id(), JoinProblems.line(problem)));
+            ports.log().tell(Reason.of(Severity.WARNING, EventKind.NODE, self.id(), JoinProblems.line(problem)));
             keptOut.run();
         }
         // With the same folder it may be this node before a reboot, since a session can last a long time.

@@ -9,13 +9,13 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.node.guests.GuestKeeper;
@@ -304,7 +304,7 @@ public final class Node {
     }
 
     private void tell(Severity severity, String text) {
-        ports.log().tell(Reason.of(severity, Topic.NODE, self.id(), text));
+        ports.log().tell(Reason.of(severity, EventKind.NODE, self.id(), text));
     }
 
     private void fenced() {

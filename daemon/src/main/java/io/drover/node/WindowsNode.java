@@ -1,9 +1,9 @@
 package io.drover.node;
 
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsMembership;
 import io.drover.model.WindowsOrder;
@@ -73,10 +73,10 @@ final class WindowsNode {
                     "its Windows cluster was asked to " + (order.failback().isEmpty() ? "drain" : "resume") + " it";
             log.tell(
                     failure == null
-                            ? Reason.of(Severity.INFO, Topic.DRAIN, self, what)
+                            ? Reason.of(Severity.INFO, EventKind.DRAIN, self, what)
                             : Reason.of(
                                     Severity.WARNING,
-                                    Topic.DRAIN,
+                                    EventKind.DRAIN,
                                     self,
                                     what + ", and refused: " + refusal + "; run: " + cmdlet));
             look();

@@ -13,6 +13,7 @@ import io.drover.health.Probes;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.metrics.DroverMetrics;
+import io.drover.model.EventKind;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAspect;
 import io.drover.model.NodeId;
@@ -21,7 +22,6 @@ import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StoragePlan;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
@@ -171,7 +171,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
             String level = now.level().name().toLowerCase(Locale.ROOT);
             reasons.tell(Reason.of(
                     severity,
-                    Topic.HEALTH,
+                    EventKind.HEALTH,
                     config.node(),
                     "probe " + now.name() + " is " + level + ": " + now.evidence()));
             node.changed();

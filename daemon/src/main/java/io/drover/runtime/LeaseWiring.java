@@ -9,11 +9,11 @@ import io.drover.disk.GuardMemory;
 import io.drover.disk.NodeDisk;
 import io.drover.metrics.LeaseMetrics;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
@@ -155,7 +155,7 @@ final class LeaseWiring {
             } catch (RequestException e) {
                 log.tell(Reason.of(
                         Severity.WARNING,
-                        Topic.NODE,
+                        EventKind.NODE,
                         config.node(),
                         "renews no leases in a further network: " + e.problem().why()));
             }

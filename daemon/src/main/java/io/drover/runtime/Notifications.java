@@ -15,12 +15,12 @@ import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.metrics.DroverMetrics;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
-import io.drover.model.Topic;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -88,7 +88,7 @@ record Notifications(
                 Courier courier = Courier.to(target, Notifications::secret);
                 results.add(attempt(target.name(), () -> courier.deliver(notification)));
             }
-            Reason event = Reason.of(Severity.INFO, Topic.OPERATION, "notifications", "this is a test");
+            Reason event = Reason.of(Severity.INFO, EventKind.NOTIFICATION, "notifications", "this is a test");
             SystemLog.of(settings, config.node())
                     .forEach((name, log) -> results.add(attempt(name, () -> log.write(now, event))));
         });

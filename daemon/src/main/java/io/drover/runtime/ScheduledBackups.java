@@ -3,10 +3,10 @@ package io.drover.runtime;
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.backup.BackupFile;
 import io.drover.api.backup.BackupFolder;
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetConfigRequest;
@@ -56,7 +56,8 @@ record ScheduledBackups(
                 new BackupFolder(dataDirectory.resolve("backups")).add(backup, clock.instant());
             }
         } catch (IOException | RequestException | CompletionException e) {
-            reasons.tell(Reason.of(Severity.WARNING, Topic.OPERATION, Reason.CLUSTER, "is not backed up: " + e));
+            reasons.tell(
+                    Reason.of(Severity.WARNING, EventKind.BACKUP_FAILED, Reason.CLUSTER, "is not backed up: " + e));
         }
     }
 }

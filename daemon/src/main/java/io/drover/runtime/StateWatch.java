@@ -8,11 +8,11 @@ import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeState;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.runtime.process.Reasons;
@@ -93,20 +93,23 @@ final class StateWatch {
             case UP, PAUSED, JOINING -> Severity.INFO;
             case ISOLATED, QUARANTINED, DOWN -> Severity.WARNING;
         };
+        Optional<Duration> silence = node.heard()
+                .filter(heard -> state == NodeState.ISOLATED)
+                .map(heard -> Duration.between(heard.at(), view.now()));
         String why = switch (state) {
             case UP -> "reports and takes VMs";
             case PAUSED -> "takes no VMs until it is resumed";
             case JOINING -> node.report().isPresent() ? "holds no lease" : "has not reported yet";
             case ISOLATED ->
-                node.heard()
-                        .map(heard -> "no report for "
-                                + Duration.between(heard.at(), view.now()).toSeconds() + " s; its VMs are left alone")
+                silence.map(time -> "no report for " + time.toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "was lost too often";
             case DOWN -> "runs no VMs";
         };
-        return Reason.of(
-                severity, Topic.NODE, node.id(), words(before) + " -> " + words(state.name()) + " (" + why + ")");
+        EventKind kind = state == NodeState.ISOLATED ? EventKind.NODE_ISOLATED : EventKind.NODE_STATE_CHANGED;
+        Reason reason =
+                Reason.of(severity, kind, node.id(), words(before) + " -> " + words(state.name()) + " (" + why + ")");
+        return silence.map(reason::silentFor).orElse(reason);
     }
 
     private static Reason changed(NodeView node, HealthLevel health, String before, ClusterView view) {
@@ -114,7 +117,8 @@ final class StateWatch {
         String evidence = HostHealth.worst(node, view)
                 .map(probe -> " (probe " + probe.name() + ": " + probe.evidence() + ")")
                 .orElse("");
-        return Reason.of(severity, Topic.HEALTH, node.id(), words(before) + " -> " + words(health.name()) + evidence);
+        return Reason.of(
+                severity, EventKind.HEALTH, node.id(), words(before) + " -> " + words(health.name()) + evidence);
     }
 
     private static String words(String constant) {

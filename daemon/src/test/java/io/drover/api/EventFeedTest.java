@@ -3,10 +3,10 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.events.EventJournal;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
@@ -29,8 +29,8 @@ class EventFeedTest {
     private Instant now = START;
 
     /** One event a minute. */
-    private void append(EventJournal journal, Severity severity, Topic topic, String subject, String text) {
-        journal.append(Reason.of(severity, topic, subject, text));
+    private void append(EventJournal journal, Severity severity, EventKind kind, String subject, String text) {
+        journal.append(Reason.of(severity, kind, subject, text));
         now = now.plusSeconds(60);
     }
 
@@ -48,10 +48,10 @@ class EventFeedTest {
     @Test
     void eachFilterChoosesItsEvents() {
         try (EventJournal journal = EventJournal.open(folder, SELF, () -> now)) {
-            append(journal, Severity.WARNING, Topic.NODE, "node2", "is down");
-            append(journal, Severity.INFO, Topic.MIGRATION, "web", "leaves node2 (best)");
-            append(journal, Severity.ERROR, Topic.VM, "node2", "is a VM");
-            append(journal, Severity.INFO, Topic.VM, "web2", "starts on node20, not on node2.1");
+            append(journal, Severity.WARNING, EventKind.NODE, "node2", "is down");
+            append(journal, Severity.INFO, EventKind.MIGRATION, "web", "leaves node2 (best)");
+            append(journal, Severity.ERROR, EventKind.VM, "node2", "is a VM");
+            append(journal, Severity.INFO, EventKind.VM, "web2", "starts on node20, not on node2.1");
 
             assertThat(list(journal, ask -> ask.setVm("WEB"))).containsExactly("leaves node2 (best)");
             assertThat(list(journal, ask -> ask.setVm("node2"))).containsExactly("is a VM");
@@ -71,13 +71,13 @@ class EventFeedTest {
     @Test
     void limitCountsWhatPassesAndReachesIntoTheFiles() {
         try (EventJournal journal = EventJournal.open(folder, SELF, () -> now)) {
-            append(journal, Severity.INFO, Topic.VM, "web", "first");
-            append(journal, Severity.INFO, Topic.VM, "web", "second");
-            append(journal, Severity.INFO, Topic.VM, "db", "other");
+            append(journal, Severity.INFO, EventKind.VM, "web", "first");
+            append(journal, Severity.INFO, EventKind.VM, "web", "second");
+            append(journal, Severity.INFO, EventKind.VM, "db", "other");
         }
         try (EventJournal journal = EventJournal.open(folder, SELF, () -> now)) {
-            append(journal, Severity.INFO, Topic.VM, "web", "third");
-            append(journal, Severity.INFO, Topic.VM, "db", "other");
+            append(journal, Severity.INFO, EventKind.VM, "web", "third");
+            append(journal, Severity.INFO, EventKind.VM, "db", "other");
 
             assertThat(list(journal, ask -> ask.setVm("web").setLimit(2))).containsExactly("second", "third");
             assertThat(list(journal, ask -> ask.setVm("web").setSince(Times.toProto(START))))

@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.events.EventJournal;
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.WatchEventsRequest;
@@ -115,7 +115,7 @@ class SlowClientsTest {
 
     private static void append(EventJournal journal, int first, int last) {
         for (int i = first; i <= last; i++) {
-            journal.append(Reason.of(Severity.INFO, Topic.NODE, SELF, "event " + i));
+            journal.append(Reason.of(Severity.INFO, EventKind.NODE, SELF, "event " + i));
         }
     }
 }

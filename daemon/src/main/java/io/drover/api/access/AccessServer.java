@@ -2,12 +2,12 @@ package io.drover.api.access;
 
 import io.drover.api.ProblemTrailer;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.CertificateStatus;
@@ -246,7 +246,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     public void join(JoinRequest request, StreamObserver<JoinResponse> out) {
         answer(out, () -> {
             JoinResponse.Builder answer = invitations.redeem(request);
-            events.accept(Reason.of(Severity.INFO, Topic.NODE, answer.getNode(), "has used its join token"));
+            events.accept(Reason.of(Severity.INFO, EventKind.ACCESS, answer.getNode(), "has used its join token"));
             certificates.merge(
                     keys.ledger().readmitting(answer.getNode()).stream().toList());
             return answer.setCluster(keys.subject().cluster())
@@ -280,7 +280,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
 
     private void audit(RequestContext context, String what) {
         String reason = context.getReason().isBlank() ? "" : ": " + context.getReason();
-        events.accept(Reason.of(Severity.INFO, Topic.NODE, keys.subject().name(), what + reason)
+        events.accept(Reason.of(Severity.INFO, EventKind.ACCESS, keys.subject().name(), what + reason)
                 .by(context.getActor()));
     }
 

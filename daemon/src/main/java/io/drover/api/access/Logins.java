@@ -1,11 +1,11 @@
 package io.drover.api.access;
 
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.text.DurationText;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateLedger.Line;
@@ -196,7 +196,10 @@ public final class Logins {
 
     private void tell(Person person, String what) {
         events.accept(Reason.of(
-                        Severity.INFO, Topic.NODE, certificates.keys().subject().name(), person.name() + " " + what)
+                        Severity.INFO,
+                        EventKind.ACCESS,
+                        certificates.keys().subject().name(),
+                        person.name() + " " + what)
                 .by(person.name()));
     }
 

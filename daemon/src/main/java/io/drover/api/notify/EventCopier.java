@@ -1,8 +1,8 @@
 package io.drover.api.notify;
 
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
@@ -58,7 +58,8 @@ public final class EventCopier implements Consumer<Reason>, AutoCloseable {
             isFailing = false;
             long missing = writer.getQueue().isEmpty() ? dropped.getAndSet(0) : 0;
             if (missing > 0) {
-                log.write(at, Reason.of(Severity.WARNING, Topic.OPERATION, "events", missing + " are missing here"));
+                log.write(
+                        at, Reason.of(Severity.WARNING, EventKind.OPERATION, "events", missing + " are missing here"));
             }
         } catch (IOException e) {
             dropped.incrementAndGet();

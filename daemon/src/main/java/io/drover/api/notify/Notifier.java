@@ -3,12 +3,12 @@ package io.drover.api.notify;
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.model.BackOff;
+import io.drover.model.EventKind;
 import io.drover.model.Fault;
 import io.drover.model.FaultKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -165,6 +165,6 @@ public final class Notifier {
     }
 
     private void tell(Severity severity, String text) {
-        agent.tell(Reason.of(severity, Topic.OPERATION, "notifications", target.name() + " " + text));
+        agent.tell(Reason.of(severity, EventKind.NOTIFICATION, "notifications", target.name() + " " + text));
     }
 }

@@ -11,11 +11,11 @@ import io.drover.coordination.zookeeper.ServerList;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerChoice;
 import io.drover.engine.ensemble.ServerHost;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Racks;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
@@ -150,7 +150,7 @@ public final class EnsembleKeeper {
     }
 
     private void tell(Severity severity, String text) {
-        events.accept(Reason.of(severity, Topic.QUORUM, "ZooKeeper", text));
+        events.accept(Reason.of(severity, EventKind.QUORUM, "ZooKeeper", text));
     }
 
     private static Set<Integer> without(Set<Integer> all, Set<Integer> some) {

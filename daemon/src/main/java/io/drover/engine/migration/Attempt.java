@@ -1,12 +1,12 @@
 package io.drover.engine.migration;
 
+import io.drover.model.EventKind;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 
@@ -120,7 +120,7 @@ public record Attempt(VmId vm, NodeId self, long incarnation, Phase.Migrating mi
 
     /** Creates a reason that refers to this attempt. */
     public Reason reason(Severity severity, String text) {
-        return Reason.of(severity, Topic.MIGRATION, vm, text).in(migrating.operation());
+        return Reason.of(severity, EventKind.MIGRATION, vm, text).in(migrating.operation());
     }
 
     @Override

@@ -3,9 +3,9 @@ package io.drover.node.guard;
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardDuty;
 import io.drover.engine.guard.GuardWatch;
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -159,7 +159,7 @@ public final class Guard {
     }
 
     private void tell(Severity severity, String text) {
-        log.tell(Reason.of(severity, Topic.NODE, "guard", text));
+        log.tell(Reason.of(severity, EventKind.GUARD, "guard", text));
     }
 
     private void list(boolean matters) {

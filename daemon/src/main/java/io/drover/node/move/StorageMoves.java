@@ -8,6 +8,7 @@ import io.drover.coordination.Versioned;
 import io.drover.engine.migration.MigrationTerms;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.EventKind;
 import io.drover.model.MigrationResult;
 import io.drover.model.MigrationResult.Outcome;
 import io.drover.model.MoveProgress;
@@ -16,7 +17,6 @@ import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StorageMove;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.node.port.Failures;
@@ -96,7 +96,8 @@ public final class StorageMoves {
     }
 
     private void tell(Running running, Severity severity, String text) {
-        ports.log().tell(Reason.of(severity, Topic.MIGRATION, running.vm, text).in(running.move.operation()));
+        ports.log()
+                .tell(Reason.of(severity, EventKind.MIGRATION, running.vm, text).in(running.move.operation()));
     }
 
     private void ended(Running running, Outcome outcome, String why, String remedy) {

@@ -16,13 +16,13 @@ import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
@@ -139,7 +139,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private void letOthersLead(String why) {
         epoch.ifPresent(mine -> log.tell(Reason.of(
                 Severity.ERROR,
-                Topic.LEADERSHIP,
+                EventKind.LEADERSHIP,
                 mine.coordinator(),
                 "cannot coordinate: " + why + "; an agent of the version that wrote it can")));
         election.ifPresent(left -> {
@@ -163,7 +163,8 @@ public final class CoordinatorSeat implements Election.Listener {
             fencing.begin(this::instant);
             storing = 0;
             observer.elected(won.number());
-            log.tell(Reason.of(Severity.INFO, Topic.LEADERSHIP, won.coordinator(), "is the coordinator now"));
+            log.tell(Reason.of(
+                    Severity.INFO, EventKind.COORDINATOR_ELECTED, won.coordinator(), "is the coordinator now"));
             ticking.add(loop.every(TICK, this::takeUpAgain));
             ticking.add(loop.every(TICK, this::checkClock));
             ticking.add(loop.every(WATCHFUL_TICK, () -> {
@@ -190,7 +191,8 @@ public final class CoordinatorSeat implements Election.Listener {
         ticking.clear();
         mirror.stop();
         observer.resigned();
-        log.tell(Reason.of(Severity.INFO, Topic.LEADERSHIP, lost.coordinator(), "no longer coordinates: " + why));
+        log.tell(Reason.of(
+                Severity.INFO, EventKind.COORDINATOR_RESIGNED, lost.coordinator(), "no longer coordinates: " + why));
         requests.refuseAll(WaitingRequests.noCoordinator(why));
         tellListeners();
     }
@@ -208,7 +210,7 @@ public final class CoordinatorSeat implements Election.Listener {
         }
         epoch.ifPresent(mine -> log.tell(Reason.of(
                 Severity.WARNING,
-                Topic.LEADERSHIP,
+                EventKind.LEADERSHIP,
                 mine.coordinator(),
                 "uses a clock that is off by "
                         + found.minus(clockAhead).abs().toSeconds()
@@ -369,7 +371,7 @@ public final class CoordinatorSeat implements Election.Listener {
     /** Logs an oversized proposal only once, because it keeps being proposed. */
     private void tellTooLarge(CommitOutcome outcome) {
         if (outcome instanceof CommitOutcome.TooLarge tooLarge && refused.add(tooLarge.text())) {
-            log.tell(Reason.of(Severity.ERROR, Topic.OPERATION, "cluster", "cannot continue: " + tooLarge.text()));
+            log.tell(Reason.of(Severity.ERROR, EventKind.OPERATION, "cluster", "cannot continue: " + tooLarge.text()));
         }
     }
 

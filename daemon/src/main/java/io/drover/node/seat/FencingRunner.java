@@ -5,12 +5,12 @@ import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.EventKind;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VoterSet;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Log;
@@ -115,7 +115,7 @@ public final class FencingRunner {
                         List.of(new Proposal.Put.Voters(known)),
                         List.of(Reason.of(
                                 Severity.WARNING,
-                                Topic.QUORUM,
+                                EventKind.QUORUM,
                                 "voters",
                                 "are put on record again, version " + known.version()
                                         + ": the records had an older set"))));
@@ -184,7 +184,7 @@ public final class FencingRunner {
             return;
         }
         takeovers.offSent(node, time.instant());
-        log.tell(Reason.of(Severity.WARNING, Topic.NODE, node, "its fencing device is told to switch it off"));
+        log.tell(Reason.of(Severity.WARNING, EventKind.NODE, node, "its fencing device is told to switch it off"));
         readPower(question, node, () -> power.switchOff(node));
     }
 

@@ -12,13 +12,13 @@ import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerDuty;
 import io.drover.engine.ensemble.ServerHealth;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.runtime.process.EventLoop;
@@ -167,8 +167,8 @@ public final class AgentEnsemble implements AutoCloseable {
         health.member(() -> probe.isServing(server.address()), loop.instant());
         health.warning()
                 .filter(warning -> wasWell)
-                .ifPresent(
-                        warning -> reasons.tell(Reason.of(Severity.WARNING, Topic.HEALTH, node, warning.evidence())));
+                .ifPresent(warning ->
+                        reasons.tell(Reason.of(Severity.WARNING, EventKind.HEALTH, node, warning.evidence())));
     }
 
     private void warn(String text) {

@@ -5,11 +5,11 @@ import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.coordination.ensemble.EnsembleForcing;
 import io.drover.coordination.zookeeper.EnsembleStore;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.ServerOffer;
@@ -88,7 +88,7 @@ final class EnsembleRescue {
         if (!context.getDryRun()) {
             reasons.tell(Reason.of(
                             Severity.ERROR,
-                            Topic.QUORUM,
+                            EventKind.QUORUM,
                             "ZooKeeper",
                             "is forced to go on without "
                                     + String.join(", ", plan.get().dropped()) + ": " + context.getReason())

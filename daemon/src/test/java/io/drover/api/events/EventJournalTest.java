@@ -12,7 +12,6 @@ import io.drover.model.OperationId;
 import io.drover.model.Reason;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -222,7 +221,7 @@ class EventJournalTest {
     @Test
     void followerGetsWhatOnlyTheFilesHaveAlsoWhileTheyAreReplaced() {
         int all = EventJournal.IN_MEMORY + 300;
-        try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW), 200_000)) {
+        try (EventJournal journal = EventJournal.open(folder, NODE, InstantSource.fixed(NOW), 220_000)) {
             append(journal, 1, 800);
             awaitWritten(800);
             append(journal, 801, all);
@@ -352,7 +351,7 @@ class EventJournalTest {
     }
 
     private static Reason reason(String text) {
-        return Reason.of(Severity.WARNING, Topic.HEALTH, "node1", text);
+        return Reason.of(Severity.WARNING, EventKind.HEALTH, "node1", text);
     }
 
     private static List<String> texts(List<Event> events) {

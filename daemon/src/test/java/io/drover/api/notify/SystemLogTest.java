@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HostPort;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -26,7 +26,7 @@ import org.junit.jupiter.api.condition.OS;
 
 class SystemLogTest {
     private static final Instant NOW = Instant.parse("2030-01-01T00:00:00.123456Z");
-    private static final Reason EVENT = Reason.of(Severity.INFO, Topic.VM, "Büro", "is\nstopped");
+    private static final Reason EVENT = Reason.of(Severity.INFO, EventKind.VM, "Büro", "is\nstopped");
 
     @Test
     void syslogTellsAuditFromOtherEvents() throws IOException {
@@ -35,7 +35,8 @@ class SystemLogTest {
             Syslog log = new Syslog(new HostPort("127.0.0.1", server.getLocalPort()), new NodeId("hv1"));
             log.write(NOW, EVENT.by("ann"));
             log.write(
-                    NOW, Reason.of(Severity.ERROR, Topic.NODE, "hv2", "is lost").by(Operation.SELF));
+                    NOW,
+                    Reason.of(Severity.ERROR, EventKind.NODE, "hv2", "is lost").by(Operation.SELF));
 
             assertThat(next(server))
                     .isEqualTo("<29>1 2030-01-01T00:00:00.123Z hv1 drover - audit - vm Büro: is stopped actor=ann");

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
@@ -13,7 +14,6 @@ import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmFailure;
 import io.drover.model.VmRecord;
 import java.util.Comparator;
@@ -92,7 +92,7 @@ public final class Failover {
                     vm.withLastMigration(MigrationResult.notMoved(
                             migrating, MigrationResult.Outcome.LOST, text, "drover node show " + target, true)),
                     Set.of(target),
-                    Reason.of(Severity.WARNING, Topic.MIGRATION, vm.id(), "does not arrive: " + text)
+                    Reason.of(Severity.WARNING, EventKind.MIGRATION, vm.id(), "does not arrive: " + text)
                             .in(migrating.operation()));
         }
     }
@@ -117,6 +117,10 @@ public final class Failover {
         String what = vm.desired() == DesiredState.OFF
                 ? "is off"
                 : isManual ? "has no owner, and only an operator starts it" : "has no owner";
-        round.put(free, standsOn, Reason.of(Severity.WARNING, Topic.VM, vm.id(), what + ": " + why));
+        EventKind kind = vm.desired() == DesiredState.OFF ? EventKind.VM : EventKind.VM_LOST_ITS_HOST;
+        round.put(
+                free,
+                standsOn,
+                Reason.of(Severity.WARNING, kind, vm.id(), what + ": " + why).on(lastOwner));
     }
 }

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.ReleaseProof;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
@@ -12,7 +13,6 @@ import io.drover.model.NodeRecord;
 import io.drover.model.PowerState;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -46,10 +46,12 @@ public final class Fencing {
                     .ifPresent(node -> round.put(
                             node.withFencing(FencingState.FENCING, ""),
                             Reason.of(
-                                    Severity.WARNING,
-                                    Topic.FENCING,
-                                    node.id(),
-                                    "is suspected and being fenced: " + suspicion.why())));
+                                            Severity.WARNING,
+                                            EventKind.FENCING,
+                                            node.id(),
+                                            "is suspected and being fenced: " + suspicion.why())
+                                    .silentFor(Suspicion.unheardFor(
+                                            view.node(node.id()).orElseThrow(), view))));
         }
     }
 
@@ -99,7 +101,7 @@ public final class Fencing {
 
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node, String proof) {
-        return Reason.of(Severity.WARNING, Topic.FENCING, node.id(), "is fenced: it runs no VMs: " + proof);
+        return Reason.of(Severity.WARNING, EventKind.NODE_FENCED, node.id(), "is fenced: it runs no VMs: " + proof);
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */

@@ -5,10 +5,10 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.lease.Drift;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.LeaseTerms;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -49,7 +49,7 @@ public final class LeaseChanges {
                                 settings.leaseKnown(),
                                 Reason.of(
                                         Severity.INFO,
-                                        Topic.OPERATION,
+                                        EventKind.OPERATION,
                                         Reason.CLUSTER,
                                         "all nodes use the current lease length; failover no longer waits for the earlier one")));
     }

@@ -4,12 +4,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.FencingState;
 import io.drover.model.NodeRecord;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -33,7 +33,11 @@ public final class Quarantine {
             if (isOver) {
                 round.put(
                         record.withQuarantine(List.of(), Optional.empty()),
-                        Reason.of(Severity.INFO, Topic.NODE, node.id(), "is out of quarantine: its time is over"));
+                        Reason.of(
+                                Severity.INFO,
+                                EventKind.NODE_QUARANTINE_ENDED,
+                                node.id(),
+                                "is out of quarantine: its time is over"));
             } else if (isDue(node, view) && hasRoom(round)) {
                 impose(round, record);
             }
@@ -77,7 +81,7 @@ public final class Quarantine {
                 record.withQuarantine(record.departures(), Optional.of(until)),
                 Reason.of(
                         Severity.WARNING,
-                        Topic.NODE,
+                        EventKind.NODE_QUARANTINED,
                         record.id(),
                         "is quarantined for " + policy.quarantineDuration().toMinutes() + " minutes: it was lost "
                                 + recent(record, view) + " times within "

@@ -4,12 +4,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeReport;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.Comparator;
 import java.util.Optional;
 
@@ -41,7 +41,7 @@ public final class SafeMode {
         round.put(
                 (isLengthLost ? settings.withLease(LeaseTerms.DEFAULTS) : settings)
                         .withFailover(policy.disarmed(Optional.empty(), why)),
-                Reason.of(Severity.ERROR, Topic.OPERATION, Reason.CLUSTER, "is disarmed: " + why));
+                Reason.of(Severity.ERROR, EventKind.SAFE_MODE, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }
 

@@ -4,13 +4,13 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeState;
 import io.drover.model.Racks;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VoterSet;
 import java.util.HashSet;
 import java.util.List;
@@ -57,7 +57,7 @@ public final class VoterSpread {
                 exchange.leaving.withVoter(false),
                 Reason.of(
                         Severity.INFO,
-                        Topic.QUORUM,
+                        EventKind.QUORUM,
                         exchange.coming.id(),
                         "will vote in place of " + exchange.leaving.id() + ", so that fewer votes fail together")));
     }

@@ -6,13 +6,13 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.Drift;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.util.List;
@@ -80,7 +80,10 @@ public final class Voters {
                     change.get().next(),
                     countedAsAway(round.view()),
                     Reason.of(
-                            Severity.INFO, Topic.QUORUM, "voters", change.get().why()));
+                            Severity.INFO,
+                            EventKind.QUORUM,
+                            "voters",
+                            change.get().why()));
         } else if (round.view().voters().known() && ready(round.view()).isPresent()) {
             EarlierLeases.mark(round);
         }

@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.health;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.HostFault;
 import io.drover.model.NodeRecord;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -39,7 +39,7 @@ public final class HostFaults {
                     node.withFaults(faults),
                     Reason.of(
                             Severity.ERROR,
-                            Topic.HEALTH,
+                            EventKind.HARDWARE_FAULT,
                             node.id(),
                             "has a hardware fault: " + probe.evidence()
                                     + "; after the repair: drover node clear-faults " + node.id()));

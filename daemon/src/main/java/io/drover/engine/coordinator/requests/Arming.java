@@ -7,12 +7,12 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -32,7 +32,7 @@ public final class Arming {
                     round.view().settings().withFailover(policy.rearmed()),
                     Reason.of(
                                     Severity.INFO,
-                                    Topic.OPERATION,
+                                    EventKind.ARMED,
                                     Reason.CLUSTER,
                                     "is armed again: the disarm period has ended")
                             .by(Operation.SELF));
@@ -80,7 +80,11 @@ public final class Arming {
                 new Proposal(
                         Optional.empty(),
                         List.of(new Proposal.Put.Settings(settings)),
-                        List.of(Reason.of(severity, Topic.OPERATION, Reason.CLUSTER, text)
+                        List.of(Reason.of(
+                                        severity,
+                                        next.armed() ? EventKind.ARMED : EventKind.DISARMED,
+                                        Reason.CLUSTER,
+                                        text)
                                 .by(context.actor()))),
                 Optional.empty(),
                 Plan.EMPTY);

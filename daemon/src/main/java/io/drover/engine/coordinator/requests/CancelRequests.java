@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.EventKind;
 import io.drover.model.MoveKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
@@ -10,7 +11,6 @@ import io.drover.model.OperationStep;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
-import io.drover.model.Topic;
 import java.util.Optional;
 
 /** Handles requests to cancel work in progress. */
@@ -39,7 +39,7 @@ final class CancelRequests {
         }
         round.put(
                 operation.vm().isPresent() ? operation.cancelling() : cancelStep(operation, request),
-                Reason.of(Severity.INFO, Topic.MIGRATION, request.vm(), "its move will be cancelled")
+                Reason.of(Severity.INFO, EventKind.MIGRATION, request.vm(), "its move will be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
         return Verdicts.accepted(round, operation, Plan.EMPTY);
@@ -98,7 +98,7 @@ final class CancelRequests {
         }
         round.put(
                 operation.cancelling(),
-                Reason.of(Severity.INFO, Topic.OPERATION, operation.id(), "will be cancelled")
+                Reason.of(Severity.INFO, EventKind.OPERATION, operation.id(), "will be cancelled")
                         .in(operation.id())
                         .by(request.context().actor()));
         return Verdicts.accepted(round, operation, Plan.EMPTY);

@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.model.DrainStatus;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.Operation;
@@ -15,7 +16,6 @@ import io.drover.model.OperationKind;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import io.drover.model.text.Summaries;
 import java.util.ArrayList;
@@ -69,7 +69,11 @@ final class ClusterStopRequests {
                 .forEach(move -> round.put(move.cancelling()));
         round.put(
                 stop,
-                Reason.of(Severity.WARNING, Topic.OPERATION, Reason.CLUSTER, "is stopped" + Verdicts.because(context))
+                Reason.of(
+                                Severity.WARNING,
+                                EventKind.CLUSTER_STOPPED,
+                                Reason.CLUSTER,
+                                "is stopped" + Verdicts.because(context))
                         .in(stop.id())
                         .by(context.actor()));
         return Verdicts.accepted(round, stop, plan);

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -14,7 +15,6 @@ import io.drover.model.NodeRecordBuilder;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.UnmanagedGuests;
 import java.time.Duration;
 import java.util.List;
@@ -41,7 +41,7 @@ final class FencingRequests {
                 view,
                 request.context(),
                 record.withFencing(FencingState.FENCING, who),
-                Reason.of(Severity.WARNING, Topic.FENCING, record.id(), "is being fenced: " + who));
+                Reason.of(Severity.WARNING, EventKind.FENCING, record.id(), "is being fenced: " + who));
     }
 
     private static Optional<Verdict> settled(NodeRecord record, String what) {
@@ -171,7 +171,7 @@ final class FencingRequests {
                 record.withQuarantine(List.of(), Optional.empty()),
                 Reason.of(
                         Severity.INFO,
-                        Topic.NODE,
+                        EventKind.NODE_QUARANTINE_ENDED,
                         record.id(),
                         "is taken out of quarantine as requested" + Verdicts.because(request.context())));
     }

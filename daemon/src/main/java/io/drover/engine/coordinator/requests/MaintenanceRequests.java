@@ -4,12 +4,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.Limits;
 import io.drover.model.Maintenance;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -48,7 +48,7 @@ final class MaintenanceRequests {
                     view.settings().withMaintenance(next.withChangedAt(Optional.of(view.now()))),
                     Reason.of(
                                     Severity.INFO,
-                                    Topic.OPERATION,
+                                    EventKind.MAINTENANCE,
                                     Reason.CLUSTER,
                                     "maintenance: " + text(next) + Verdicts.because(request.context()))
                             .by(request.context().actor()));

@@ -7,13 +7,13 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
@@ -41,7 +41,7 @@ final class MembershipRequests {
         }
         Reason reason = Reason.of(
                         Severity.INFO,
-                        Topic.NODE,
+                        EventKind.NODE_REMOVED,
                         id,
                         "is removed from the cluster" + Verdicts.because(request.context()))
                 .by(request.context().actor());
@@ -120,7 +120,7 @@ final class MembershipRequests {
                 record.withChosenVote(true),
                 Reason.of(
                         Severity.INFO,
-                        Topic.QUORUM,
+                        EventKind.QUORUM,
                         record.id(),
                         "will vote, as requested" + Verdicts.because(request.context())));
     }
@@ -154,7 +154,7 @@ final class MembershipRequests {
                 record.withChosenVote(false),
                 Reason.of(
                         Severity.INFO,
-                        Topic.QUORUM,
+                        EventKind.QUORUM,
                         record.id(),
                         "will stop voting, as requested" + Verdicts.because(request.context())));
     }

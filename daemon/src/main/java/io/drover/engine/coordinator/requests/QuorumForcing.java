@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -19,7 +20,6 @@ import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.Optional;
@@ -71,7 +71,7 @@ public final class QuorumForcing {
         }
         round.put(
                 view.settings().withForcedQuorum(Optional.of(new ForcedQuorum(voters, servers, reason))),
-                Reason.of(Severity.ERROR, Topic.QUORUM, "quorum", "is " + reason)
+                Reason.of(Severity.ERROR, EventKind.QUORUM_FORCED, "quorum", "is " + reason)
                         .by(context.actor()));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }
@@ -87,7 +87,7 @@ public final class QuorumForcing {
         NodeId first = firstVoter(view).orElseThrow();
         round.put(
                 view.voters().forcedTo(first),
-                Reason.of(Severity.WARNING, Topic.QUORUM, "voters", "start again with " + first)
+                Reason.of(Severity.WARNING, EventKind.QUORUM, "voters", "start again with " + first)
                         .by(actor));
     }
 
@@ -164,7 +164,8 @@ public final class QuorumForcing {
                 .filter(forced -> isBack(forced.voters(), view) && isBack(forced.servers(), view))
                 .ifPresent(forced -> round.put(
                         view.settings().withForcedQuorum(Optional.empty()),
-                        Reason.of(Severity.INFO, Topic.QUORUM, "quorum", "is no longer forced: a majority is back")));
+                        Reason.of(
+                                Severity.INFO, EventKind.QUORUM, "quorum", "is no longer forced: a majority is back")));
     }
 
     private static boolean isBack(Set<NodeId> former, ClusterView view) {

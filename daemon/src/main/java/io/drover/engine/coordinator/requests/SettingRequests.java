@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.Limits;
 import io.drover.model.Rack;
@@ -15,7 +16,6 @@ import io.drover.model.Racks;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.text.NearMiss;
 import java.time.Duration;
@@ -85,7 +85,7 @@ final class SettingRequests {
         }
         Reason reason = Reason.of(
                         Severity.INFO,
-                        Topic.OPERATION,
+                        EventKind.SETTINGS_CHANGED,
                         Reason.CLUSTER,
                         "settings: " + request.what() + replaced(view, next) + Verdicts.because(request.context()))
                 .by(request.context().actor());
@@ -136,7 +136,7 @@ final class SettingRequests {
                         .filter(hint -> !hint.isEmpty())
                         .map(hint -> Reason.of(
                                 Severity.WARNING,
-                                Topic.VM,
+                                EventKind.VM,
                                 vm,
                                 "is named by a rule, and is not in the cluster" + hint)));
     }

@@ -6,12 +6,12 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.NodeReport;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.Optional;
 
 /** Raises the cluster's {@link FeatureLevel}. That rules out a downgrade, so a cluster in use needs a request. */
@@ -79,7 +79,11 @@ public final class Upgrades {
     private static void raise(Round round, ClusterSettings settings, String actor) {
         round.put(
                 settings.withFeatureLevel(FeatureLevel.NEWEST),
-                Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, "has feature level " + FeatureLevel.NEWEST)
+                Reason.of(
+                                Severity.INFO,
+                                EventKind.OPERATION,
+                                Reason.CLUSTER,
+                                "has feature level " + FeatureLevel.NEWEST)
                         .by(actor));
     }
 }

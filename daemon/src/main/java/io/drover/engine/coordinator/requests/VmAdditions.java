@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -24,7 +25,6 @@ import io.drover.model.Priority;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmRecordBuilder;
@@ -268,7 +268,7 @@ final class VmAdditions {
         round.put(
                 vm,
                 standsOn,
-                Reason.of(Severity.INFO, Topic.VM, vm.id(), text + Verdicts.because(request.context()))
+                Reason.of(Severity.INFO, EventKind.VM_ADDED, vm.id(), text + Verdicts.because(request.context()))
                         .by(request.context().actor()));
         References.ownerWarnings(round.view(), vm.spec()).forEach(warning -> round.put(vm, warning));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);

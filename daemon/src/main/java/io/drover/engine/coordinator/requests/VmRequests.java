@@ -17,6 +17,7 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveKind;
@@ -30,7 +31,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
@@ -74,7 +74,7 @@ final class VmRequests {
                         puts,
                         List.of(Reason.of(
                                         Severity.INFO,
-                                        Topic.VM,
+                                        EventKind.VM_REMOVED,
                                         request.vm(),
                                         "is removed from the cluster; its guest is left as it is"
                                                 + Verdicts.because(request.context()))
@@ -284,7 +284,7 @@ final class VmRequests {
     /** Returns the event for an operation on one VM, with the operator's reason. */
     static Reason reason(Operation operation, String text) {
         String because = operation.reason().isBlank() ? "" : ": " + operation.reason();
-        return Reason.of(Severity.INFO, Topic.VM, operation.vm().orElseThrow(), text + because)
+        return Reason.of(Severity.INFO, EventKind.VM, operation.vm().orElseThrow(), text + because)
                 .in(operation.id())
                 .by(operation.actor());
     }

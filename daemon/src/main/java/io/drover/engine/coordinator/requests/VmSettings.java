@@ -5,13 +5,13 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.SettingDefinition;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -65,7 +65,7 @@ final class VmSettings {
         Round round = new Round(view);
         round.put(
                 changed,
-                Reason.of(Severity.INFO, Topic.VM, vm.id(), text)
+                Reason.of(Severity.INFO, EventKind.VM_SETTINGS_CHANGED, vm.id(), text)
                         .by(request.context().actor()));
         References.ownerWarnings(view, next).forEach(warning -> round.put(changed, warning));
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);

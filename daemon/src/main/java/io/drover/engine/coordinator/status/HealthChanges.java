@@ -3,11 +3,11 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.text.Words;
 import java.time.Instant;
@@ -26,14 +26,14 @@ public final class HealthChanges {
         HealthFindings now = view.findings().health();
         List<Reason> changes = new ArrayList<>();
         onlyIn(now.lostSince(), earlier.lostSince())
-                .forEach(loss -> changes.add(
-                        Reason.of(Severity.ERROR, Topic.HEALTH, loss.node(), "does not reach " + loss.share())));
+                .forEach(loss -> changes.add(Reason.of(
+                        Severity.ERROR, EventKind.STORAGE_LOST, loss.node(), "does not reach " + loss.share())));
         onlyIn(earlier.lostSince(), now.lostSince())
                 .filter(loss -> view.node(loss.node())
                         .filter(node -> node.abilities().reach(loss.share()).isReached())
                         .isPresent())
-                .forEach(loss -> changes.add(
-                        Reason.of(Severity.INFO, Topic.HEALTH, loss.node(), "reaches " + loss.share() + " again")));
+                .forEach(loss -> changes.add(Reason.of(
+                        Severity.INFO, EventKind.STORAGE_REACHED, loss.node(), "reaches " + loss.share() + " again")));
         Stream.concat(
                         onlyIn(now.ailingSince(), earlier.ailingSince()),
                         onlyIn(earlier.ailingSince(), now.ailingSince()))
@@ -55,9 +55,10 @@ public final class HealthChanges {
                 .map(guest -> guest.vitals().isAiling()
                         ? Reason.of(
                                 Severity.WARNING,
-                                Topic.VM,
+                                EventKind.VM_HUNG,
                                 vm,
                                 "is " + Words.of(guest.vitals()) + " on " + owner + ": " + guest.message())
-                        : Reason.of(Severity.INFO, Topic.VM, vm, "works again on " + owner));
+                        : Reason.of(Severity.INFO, EventKind.VM_WORKS_AGAIN, vm, "works again on " + owner))
+                .map(reason -> reason.on(owner));
     }
 }

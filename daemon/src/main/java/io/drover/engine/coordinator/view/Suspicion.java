@@ -123,15 +123,21 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
                 .filter(voter -> !voter.equals(node.id()))
                 .map(NodeId::value)
                 .collect(Collectors.joining(", "));
-        return "no report for " + age(SignsOfLife.lastReport(node), node, view) + " and no renewal seen by "
+        return "no report for " + seconds(age(SignsOfLife.lastReport(node), node, view)) + " and no renewal seen by "
                 + (voters.isEmpty() ? "any voter" : voters) + " for "
-                + age(SignsOfLife.lastRenewal(node, view), node, view);
+                + seconds(age(SignsOfLife.lastRenewal(node, view), node, view));
     }
 
-    private static String age(Optional<Instant> last, NodeView node, ClusterView view) {
+    /** Returns the longer of the times since the node's last report and since its last renewal. */
+    public static Duration unheardFor(NodeView node, ClusterView view) {
+        return TimeOrder.longer(
+                age(SignsOfLife.lastReport(node), node, view), age(SignsOfLife.lastRenewal(node, view), node, view));
+    }
+
+    private static Duration age(Optional<Instant> last, NodeView node, ClusterView view) {
         Instant from = last.orElse(
                 TimeOrder.later(view.since(), view.findings().knownSince().getOrDefault(node.id(), view.since())));
-        return seconds(Duration.between(from, view.now()));
+        return Duration.between(from, view.now());
     }
 
     /** Formats a duration in seconds with one decimal. */

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.model.BackOff;
+import io.drover.model.EventKind;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -19,7 +20,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -49,10 +49,9 @@ public final class AutoMoves {
      * Starts moving VMs to one node, if migration slots are free.
      *
      * @param moves in the order to try them
-     * @param topic the topic to report under
      * @param why the reason, as a sentence fragment
      */
-    static void begin(Round round, List<PlanChecker.Move> moves, Topic topic, String why) {
+    static void begin(Round round, List<PlanChecker.Move> moves, String why) {
         NodeId target = moves.get(0).target();
         boolean room = hasSlot(round, target) && moves.stream().anyMatch(move -> hasSlot(round, move.source()));
         if (!room
@@ -71,7 +70,11 @@ public final class AutoMoves {
         steps.forEach(step -> round.plan(step.vm(), target));
         round.put(
                 operation,
-                Reason.of(Severity.INFO, topic, first, "is to move to " + target + with(moves) + ": " + why)
+                Reason.of(
+                                Severity.INFO,
+                                EventKind.MIGRATION,
+                                first,
+                                "is to move to " + target + with(moves) + ": " + why)
                         .in(operation.id()));
     }
 

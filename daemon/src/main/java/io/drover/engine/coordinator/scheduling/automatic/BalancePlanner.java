@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Balancer;
 import io.drover.model.BalanceMode;
+import io.drover.model.EventKind;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -17,7 +18,6 @@ import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -106,7 +106,7 @@ public final class BalancePlanner {
         String text = "is being balanced, moves: " + plan.moves().size() + (reason.isBlank() ? "" : ": " + reason);
         round.put(
                 operation,
-                Reason.of(Severity.INFO, Topic.OPERATION, Reason.CLUSTER, text)
+                Reason.of(Severity.INFO, EventKind.OPERATION, Reason.CLUSTER, text)
                         .in(operation.id())
                         .by(actor));
         return operation;

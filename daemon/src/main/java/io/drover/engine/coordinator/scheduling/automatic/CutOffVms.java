@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.HealthPolicy;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -19,7 +20,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.ShareReach;
-import io.drover.model.Topic;
 import io.drover.model.Vitals;
 import io.drover.model.VmRecord;
 import java.time.Instant;
@@ -106,7 +106,7 @@ public final class CutOffVms {
                     operation,
                     Reason.of(
                                     Severity.WARNING,
-                                    Topic.EVACUATION,
+                                    EventKind.EVACUATION,
                                     vm.id(),
                                     "is to restart on " + chosen.target() + ": " + why)
                             .in(operation.id()));

@@ -16,7 +16,6 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.OperationKind;
 import io.drover.model.Phase;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -85,7 +84,7 @@ public final class Failback {
                         .toList())
                 .filter(moves -> SpareRoom.allows(round, moves))
                 .findFirst()
-                .ifPresent(moves -> AutoMoves.begin(round, moves, Topic.MIGRATION, "it prefers that node to " + owner));
+                .ifPresent(moves -> AutoMoves.begin(round, moves, "it prefers that node to " + owner));
     }
 
     /** A partner that waits to start may have to do so where the VM is now. */

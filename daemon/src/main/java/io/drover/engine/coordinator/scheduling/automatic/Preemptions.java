@@ -10,6 +10,7 @@ import io.drover.engine.placement.Placement;
 import io.drover.engine.placement.Preemption;
 import io.drover.engine.placement.Solution;
 import io.drover.engine.placement.Victims;
+import io.drover.model.EventKind;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -22,7 +23,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -183,7 +183,11 @@ final class Preemptions {
         round.put(operation);
         round.put(
                 vm.withStopRequest(StopRequest.of(operation.id(), false)),
-                Reason.of(Severity.WARNING, Topic.VM, name, "is shut down until there is room again: " + why)
+                Reason.of(
+                                Severity.WARNING,
+                                EventKind.VM_PREEMPTED,
+                                name,
+                                "is shut down until there is room again: " + why)
                         .in(operation.id()));
     }
 }

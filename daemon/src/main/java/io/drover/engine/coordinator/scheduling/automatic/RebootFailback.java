@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
+import io.drover.model.EventKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
@@ -16,7 +17,6 @@ import io.drover.model.OperationStep;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.util.List;
 import java.util.Optional;
 
@@ -67,7 +67,7 @@ public final class RebootFailback {
         round.putTogether(
                 plain,
                 resume,
-                Reason.of(Severity.INFO, Topic.DRAIN, node.id(), "is back, " + steps.size() + " VMs return to it")
+                Reason.of(Severity.INFO, EventKind.DRAIN, node.id(), "is back, " + steps.size() + " VMs return to it")
                         .in(resume.id()));
     }
 

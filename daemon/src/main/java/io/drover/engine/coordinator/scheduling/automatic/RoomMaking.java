@@ -8,7 +8,6 @@ import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -39,7 +38,7 @@ final class RoomMaking {
 
     /** A move that has to wait for an earlier one is vetoed here, and planned again in a later round. */
     static void begin(Round round, Solution plan) {
-        plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), Topic.MIGRATION, shift.why()));
+        plan.shifts().forEach(shift -> AutoMoves.begin(round, List.of(shift.move()), shift.why()));
     }
 
     /**

@@ -22,7 +22,6 @@ import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Racks;
 import io.drover.model.RuleScope;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
@@ -199,7 +198,7 @@ public final class RuleRepair {
                     Repair.Step::moves,
                     spared -> steps(round, full(hosts, spared), component).stream()
                             .findFirst());
-            AutoMoves.begin(round, step.moves(), Topic.MIGRATION, "the cluster's rules require it");
+            AutoMoves.begin(round, step.moves(), "the cluster's rules require it");
         }
         return !steps.isEmpty();
     }

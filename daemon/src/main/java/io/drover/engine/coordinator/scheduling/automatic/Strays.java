@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -15,7 +16,6 @@ import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.Optional;
@@ -92,7 +92,7 @@ public final class Strays {
                 standsOn,
                 Reason.of(
                         Severity.INFO,
-                        Topic.VM,
+                        EventKind.VM,
                         vm.id(),
                         OutsideAct.followed(isStarted ? "started on" : "moved to", finder.id())));
     }

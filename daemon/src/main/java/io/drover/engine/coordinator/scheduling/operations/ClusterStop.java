@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.EventKind;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -15,7 +16,6 @@ import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.LinkedHashSet;
@@ -96,7 +96,7 @@ public final class ClusterStop {
                 round.put(
                         vm.withStopRequest(StopRequest.of(stop.id(), false))
                                 .withDrainedFrom(Optional.of(placed.owner())),
-                        Reason.of(Severity.INFO, Topic.VM, vm.id(), "is shut down, because the cluster stops")
+                        Reason.of(Severity.INFO, EventKind.VM, vm.id(), "is shut down, because the cluster stops")
                                 .in(stop.id()));
             }
         }
@@ -114,6 +114,6 @@ public final class ClusterStop {
     private static void end(Round round, Operation stop, OperationState state, String text) {
         round.put(
                 stop.ended(state, round.view().now(), text),
-                Reason.of(Severity.INFO, Topic.OPERATION, stop.id(), text).in(stop.id()));
+                Reason.of(Severity.INFO, EventKind.OPERATION, stop.id(), text).in(stop.id()));
     }
 }

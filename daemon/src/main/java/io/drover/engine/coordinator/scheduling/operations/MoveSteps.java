@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.LocalFolder;
@@ -22,7 +23,6 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.StoragePlan;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -255,7 +255,7 @@ public final class MoveSteps {
                 + (begun.attempts() > 1 ? ", try " + begun.attempts() : "") + ")";
         round.put(
                 vm.migrating(phase).withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
-                Reason.of(Severity.INFO, Topic.MIGRATION, vm.id(), text).in(operation.id()));
+                Reason.of(Severity.INFO, EventKind.MIGRATION, vm.id(), text).in(operation.id()));
         return begun;
     }
 

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
@@ -10,7 +11,6 @@ import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 
@@ -29,7 +29,7 @@ public final class StopFailures {
                 NodeId owner = ((Phase.Placed) vm.phase()).owner();
                 round.put(
                         vm.withFailed(true),
-                        Reason.of(Severity.ERROR, Topic.VM, vm.id(), "cannot be stopped; it still runs on " + owner)
+                        Reason.of(Severity.ERROR, EventKind.VM, vm.id(), "cannot be stopped; it still runs on " + owner)
                                 .in(vm.stopRequest().get().operation()));
             }
         }

@@ -5,13 +5,13 @@ import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 
@@ -31,7 +31,7 @@ public final class StopRequests {
                     && !isNeeded(round, vm, request.get(), placed.owner())) {
                 round.put(
                         vm.withoutStopRequest(),
-                        Reason.of(Severity.INFO, Topic.VM, vm.id(), "no longer has to be stopped")
+                        Reason.of(Severity.INFO, EventKind.VM, vm.id(), "no longer has to be stopped")
                                 .in(request.get().operation()));
             }
         }

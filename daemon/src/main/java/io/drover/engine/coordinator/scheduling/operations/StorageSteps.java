@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
@@ -10,7 +11,6 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.StorageMove;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -47,7 +47,7 @@ public final class StorageSteps {
                 vm.movingStorage(move),
                 Reason.of(
                                 Severity.INFO,
-                                Topic.MIGRATION,
+                                EventKind.MIGRATION,
                                 vm.id(),
                                 "moves " + step.storage().text() + ", and stays on " + owner
                                         + (begun.attempts() > 1 ? " (try " + begun.attempts() + ")" : ""))

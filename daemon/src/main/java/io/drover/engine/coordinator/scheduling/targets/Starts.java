@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.Cause;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -20,7 +21,6 @@ import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Instant;
@@ -75,7 +75,7 @@ public final class Starts {
                                 vm,
                                 Reason.of(
                                         Severity.INFO,
-                                        Topic.VM,
+                                        EventKind.VM_ASSIGNED,
                                         vm.id(),
                                         vm.has(OutsideAct.Kind.TAKEN_AWAY)
                                                 ? OutsideAct.followed("moved to", node)
@@ -100,7 +100,7 @@ public final class Starts {
                         vm,
                         Reason.of(
                                 Severity.ERROR,
-                                Topic.VM,
+                                EventKind.VM_GIVEN_UP,
                                 vm.id(),
                                 "is given up after " + FailureHistory.history(vm, round.view()))));
     }
@@ -227,7 +227,10 @@ public final class Starts {
 
     static void assign(Round round, VmRecord vm, Choice.Chosen chosen) {
         Reason reason = Reason.of(
-                Severity.INFO, Topic.VM, vm.id(), "is given to " + chosen.target() + " (" + chosen.why() + ")");
+                Severity.INFO,
+                EventKind.VM_ASSIGNED,
+                vm.id(),
+                "is given to " + chosen.target() + " (" + chosen.why() + ")");
         VmRecord assigned = vm.assignedTo(chosen.target());
         boolean isBack = vm.drainedFrom().equals(Optional.of(chosen.target()));
         round.put(isBack ? assigned.withDrainedFrom(Optional.empty()) : assigned, operationOn(round, vm, reason));
@@ -287,7 +290,7 @@ public final class Starts {
                     vm.assignedTo(chosen.target()),
                     Reason.of(
                             Severity.INFO,
-                            Topic.VM,
+                            EventKind.VM_ASSIGNED,
                             vm.id(),
                             "is given to " + chosen.target() + " instead of " + owner + ", which " + why));
         }
