@@ -72,6 +72,12 @@ public final class FuzzCommand implements Callable<Integer> {
                     + " other, as a table. Exit code 1 if one is not found.")
     private @Nullable String defect;
 
+    @Option(
+            names = "--threads",
+            paramLabel = "N",
+            description = "How many histories to play at a time, 1 to 256; default: one for each processor, up to 16.")
+    private int threads = Math.min(16, Runtime.getRuntime().availableProcessors());
+
     @Option(names = "--no-shrink", description = "Do not look for a smaller history that fails.")
     private boolean noShrink;
 
@@ -111,6 +117,9 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         if (minutes != null && minutes < 1) {
             throw usage("--minutes: " + minutes + " (expected: at least 1)");
+        }
+        if (threads < 1 || threads > 256) {
+            throw usage("--threads: " + threads + " (expected: 1 to 256)");
         }
         OptionalInt count = nodes == null ? OptionalInt.empty() : OptionalInt.of(nodes);
         return defect == null
@@ -165,16 +174,15 @@ public final class FuzzCommand implements Callable<Integer> {
         long virtual = 0;
         long done = 0;
         List<Fuzz.Outcome> failures = new ArrayList<>();
-        for (long seed = range.first; seed <= last; seed++) {
-            if (System.nanoTime() - begun >= deadline || failures.size() >= MOST_FAILURES) {
-                break;
-            }
-            Fuzz.Outcome outcome = fuzz.run(seed, 0);
-            virtual += outcome.virtualNanos();
-            done++;
-            if (outcome.failure().isPresent()) {
-                failures.add(outcome);
-                tell(fuzz, outcome);
+        try (var outcomes = new ParallelSeeds<>(seed -> fuzz.run(seed, 0), range.first, last, threads)) {
+            while (outcomes.hasNext() && System.nanoTime() - begun < deadline && failures.size() < MOST_FAILURES) {
+                Fuzz.Outcome outcome = outcomes.next();
+                virtual += outcome.virtualNanos();
+                done++;
+                if (outcome.failure().isPresent()) {
+                    failures.add(outcome);
+                    tell(fuzz, outcome);
+                }
             }
         }
         double seconds = (System.nanoTime() - begun) / 1e9;
@@ -264,7 +272,7 @@ public final class FuzzCommand implements Callable<Integer> {
         for (Defect each : wanted) {
             DefectHunt hunt = new DefectHunt(each, count, chosen);
             long begun = System.nanoTime();
-            DefectHunt.Outcome came = hunt.search(range.first, range.last);
+            DefectHunt.Outcome came = find(hunt, range);
             double seconds = (System.nanoTime() - begun) / 1e9;
             missed += came.found().isEmpty() ? 1 : 0;
             rows.add(row(each, hunt, came, seconds));
@@ -296,6 +304,12 @@ public final class FuzzCommand implements Callable<Integer> {
         }
         out().flush();
         return missed == 0 ? 0 : 1;
+    }
+
+    private DefectHunt.Outcome find(DefectHunt hunt, Range range) {
+        try (var outcomes = new ParallelSeeds<>(seed -> hunt.fuzz().run(seed, 0), range.first, range.last, threads)) {
+            return DefectHunt.firstFailure(outcomes);
+        }
     }
 
     private static Map<String, Object> row(Defect defect, DefectHunt hunt, DefectHunt.Outcome came, double seconds) {

@@ -2,10 +2,12 @@ package io.drover.sim.fuzz;
 
 import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
+import java.util.Iterator;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
+import java.util.stream.LongStream;
 
 /** Searches for the first history that exposes a removed safeguard. */
 public final class DefectHunt {
@@ -41,12 +43,21 @@ public final class DefectHunt {
 
     /** Runs the seeds in order until an invariant is violated. */
     public Outcome search(long first, long last) {
-        for (long seed = first; seed <= last; seed++) {
-            Fuzz.Outcome outcome = fuzz.run(seed, 0);
+        return firstFailure(LongStream.rangeClosed(first, last)
+                .mapToObj(seed -> fuzz.run(seed, 0))
+                .iterator());
+    }
+
+    /** Takes outcomes until one has violated an invariant. */
+    public static Outcome firstFailure(Iterator<Fuzz.Outcome> outcomes) {
+        long histories = 0;
+        while (outcomes.hasNext()) {
+            Fuzz.Outcome outcome = outcomes.next();
+            histories++;
             if (outcome.failure().isPresent()) {
-                return new Outcome(Optional.of(outcome), seed - first + 1);
+                return new Outcome(Optional.of(outcome), histories);
             }
         }
-        return new Outcome(Optional.empty(), last - first + 1);
+        return new Outcome(Optional.empty(), histories);
     }
 }
