@@ -113,7 +113,7 @@ public record LeaseTerms(
 
     /** An outage may begin just before a renewal, and end just after another. */
     private Duration aroundBlip() {
-        return renewEvery.multipliedBy(2).plus(RECONNECTING);
+        return renewEvery.plus(renewEvery).plus(RECONNECTING);
     }
 
     private LeaseTerms withDuration(Duration length) {

@@ -4,6 +4,7 @@ import java.util.Collection;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Name of a node: one Hyper-V host with its agent. */
 public record NodeId(String value) implements Comparable<NodeId> {
@@ -22,6 +23,17 @@ public record NodeId(String value) implements Comparable<NodeId> {
     @Override
     public int compareTo(NodeId other) {
         return value.compareTo(other.value);
+    }
+
+    // Names are compared all the time, and a record's own methods are slow without the second compiler.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof NodeId id && value.equals(id.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override

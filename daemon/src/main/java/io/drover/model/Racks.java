@@ -73,6 +73,9 @@ public record Racks(Map<NodeId, Rack> byNode) {
      * equally many nodes compare.
      */
     public long crowding(Collection<NodeId> nodes) {
+        if (byNode.isEmpty()) {
+            return 0;
+        }
         return pairs(RuleScope.SITE, nodes) * nodes.size() * nodes.size() + pairs(RuleScope.RACK, nodes);
     }
 

@@ -15,13 +15,14 @@ public record RenewalSeen(NodeId node, long incarnation, Duration age, String tr
     public RenewalSeen(NodeId node, long incarnation, Duration age) {
         this(node, incarnation, age, "");
     }
-    /** Returns whether a renewal was missed but the last is under a lease old: the node may have just died. */
-    private boolean isMissed(LeaseTerms terms) {
-        return age.compareTo(terms.missedAfter()) >= 0 && age.compareTo(terms.duration()) < 0;
-    }
-
-    /** Returns whether any node has recently missed a renewal. */
+    /** Returns whether a node has missed a renewal, and its last is under a lease old: it may have just died. */
     public static boolean isAnyMissed(List<RenewalSeen> renewals, LeaseTerms terms) {
-        return renewals.stream().anyMatch(seen -> seen.isMissed(terms));
+        Duration missedAfter = terms.missedAfter();
+        for (RenewalSeen seen : renewals) {
+            if (seen.age.compareTo(missedAfter) >= 0 && seen.age.compareTo(terms.duration()) < 0) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -3,6 +3,7 @@ package io.drover.model;
 import io.drover.model.text.Printable;
 import java.util.HexFormat;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Name of a clustered VM, unique in its cluster, as people give it: {@code SQL Server 01}, {@code Büro-PC}. Every name
@@ -102,6 +103,17 @@ public record VmId(String value) implements Comparable<VmId> {
     @Override
     public int compareTo(VmId other) {
         return value.compareTo(other.value);
+    }
+
+    // Names are compared all the time, and a record's own methods are slow without the second compiler.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof VmId id && value.equals(id.value);
+    }
+
+    @Override
+    public int hashCode() {
+        return value.hashCode();
     }
 
     @Override

@@ -25,12 +25,12 @@ import io.drover.node.seat.CoordinatorSeat;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Reports this node's state to the coordinator and passes on the orders in the reply. Runs on the node's loop. */
 final class Reporting {
@@ -190,10 +190,13 @@ final class Reporting {
     }
 
     private Set<VmId> inMemory() {
-        return inventory().stream()
-                .filter(guest -> guest.state().isInMemory())
-                .map(GuestStatus::vm)
-                .collect(Collectors.toSet());
+        Set<VmId> found = new HashSet<>();
+        for (GuestStatus guest : inventory()) {
+            if (guest.state().isInMemory()) {
+                found.add(guest.vm());
+            }
+        }
+        return found;
     }
 
     /** Sends a report now, if there is anything to report. */
@@ -290,10 +293,7 @@ final class Reporting {
                         lease.localVoter().remembersOtherRecords()),
                 new HealthReport(
                         probes.get(),
-                        closedFor.stream()
-                                .map(Supplier::get)
-                                .flatMap(Optional::stream)
-                                .toList(),
+                        whyClosed(),
                         leave.isLeaving(),
                         lease.keeper().clockAhead(),
                         devices.faults()),
@@ -309,6 +309,14 @@ final class Reporting {
                 loginServers,
                 windows.flatMap(WindowsNode::membership),
                 ensembleSize);
+    }
+
+    private List<String> whyClosed() {
+        List<String> reasons = new ArrayList<>();
+        for (Supplier<Optional<String>> why : closedFor) {
+            why.get().ifPresent(reasons::add);
+        }
+        return reasons;
     }
 
     /** An older coordinator would drop the whole report because of one guest whose name it cannot read. */

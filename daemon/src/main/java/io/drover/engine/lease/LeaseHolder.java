@@ -98,8 +98,15 @@ public final class LeaseHolder {
      */
     public void releaseTakes(ReleaseTime next) {
         nextRelease = next;
-        release = release.orLonger(next);
-        termsAre(terms);
+        useRelease(release.orLonger(next));
+    }
+
+    /** Most renewals bring the same estimate again, which changes no deadline. */
+    private void useRelease(ReleaseTime next) {
+        if (!next.equals(release)) {
+            release = next;
+            termsAre(terms);
+        }
     }
 
     /** Requests promises of at least this length, because the node will not renew for a while. */
@@ -177,8 +184,7 @@ public final class LeaseHolder {
             long endedAt = endsAt;
             count();
             if (hasDeadline && (!hadDeadline || endsAt - endedAt > 0)) {
-                release = nextRelease;
-                termsAre(terms);
+                useRelease(nextRelease);
             }
         }
     }

@@ -8,6 +8,7 @@ import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -32,7 +33,7 @@ public final class LeaseVoter {
     private final TreeMap<NodeId, LongPromise> inheritedLonger;
 
     /** The longest promise each node reports ever having relied on, up to an incarnation. */
-    private final TreeMap<NodeId, LongPromise> heldAtMost = new TreeMap<>();
+    private final Map<NodeId, LongPromise> heldAtMost = new HashMap<>();
 
     /** The length an earlier process promised to nodes that asked for no more; empty if unknown. */
     private Optional<Duration> usualBefore = Optional.empty();
@@ -67,7 +68,7 @@ public final class LeaseVoter {
         }
 
         private static Optional<Long> later(Optional<Long> before, long until) {
-            return before.filter(earlier -> earlier - until > 0).or(() -> Optional.of(until));
+            return before.isPresent() && before.get() - until > 0 ? before : Optional.of(until);
         }
     }
 

@@ -34,7 +34,7 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     public record Measured(int guests, Duration time) {
         /** Extrapolates to more guests and a busier host. */
         private Duration of(int now) {
-            return time.multipliedBy(3).dividedBy(2).plus(FURTHER.multipliedBy(Math.max(0, now - guests)));
+            return Duration.ofNanos(time.toNanos() * 3 / 2 + FURTHER.toNanos() * Math.max(0, now - guests));
         }
     }
 
@@ -47,7 +47,7 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
      */
     public static ReleaseTime of(int guests, Optional<Measured> paused, Optional<Measured> turnedOff) {
         int all = Math.max(1, guests);
-        Duration usual = guests == 0 ? Duration.ZERO : FIRST.plus(FURTHER.multipliedBy(guests - 1L));
+        Duration usual = guests == 0 ? Duration.ZERO : FIRST.plusNanos(FURTHER.toNanos() * (guests - 1));
         return new ReleaseTime(
                 paused.map(last -> last.of(all)).orElse(usual),
                 turnedOff.map(last -> last.of(all)).orElse(Duration.ZERO));
@@ -73,7 +73,8 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
         Duration left = room.minus(early(terms, room));
         // A promise from before the terms grew allows a shorter blip than they do.
         Duration blip = TimeOrder.shorter(terms.blip(), room.minus(terms.pauseBefore()));
-        Duration spared = TimeOrder.longer(Duration.ZERO, blip.dividedBy(2).minus(twoRenewals(terms)));
+        Duration spared = TimeOrder.longer(
+                Duration.ZERO, Duration.ofNanos(blip.toNanos() / 2).minus(twoRenewals(terms)));
         return TimeOrder.shorter(
                 TimeOrder.shorter(lead(terms), left), TimeOrder.longer(terms.pauseBefore(), left.minus(spared)));
     }
@@ -101,7 +102,7 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
 
     /** Adjusts for a host that currently takes this long to list its guests, and will be as slow to pause them. */
     public ReleaseTime busy(Duration look) {
-        return pausing.isZero() ? this : new ReleaseTime(pausing.plus(look.multipliedBy(CALLS)), turningOff);
+        return pausing.isZero() ? this : new ReleaseTime(pausing.plusNanos(look.toNanos() * CALLS), turningOff);
     }
 
     /** Returns the maximum of each component. */

@@ -6,7 +6,6 @@ import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import java.util.OptionalLong;
-import java.util.stream.LongStream;
 
 /**
  * A lease's deadlines, in nanoseconds on the monotonic clock.
@@ -59,10 +58,11 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
 
     /** Returns when the state next changes by itself, or empty if it never will. */
     OptionalLong changesAt(long now) {
-        return exists
-                ? LongStream.of(pausesAt, endsAt, givesUpAt)
-                        .filter(moment -> moment - now > 0)
-                        .findFirst()
-                : OptionalLong.empty();
+        return switch (state(now)) {
+            case HELD -> OptionalLong.of(pausesAt);
+            case ENDING -> OptionalLong.of(endsAt);
+            case NONE -> exists ? OptionalLong.of(givesUpAt) : OptionalLong.empty();
+            case GIVEN_UP -> OptionalLong.empty();
+        };
     }
 }

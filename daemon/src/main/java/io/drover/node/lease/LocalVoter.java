@@ -170,10 +170,8 @@ public final class LocalVoter {
 
     /** Returns the promise length that a memory covers. */
     private static Duration kept(VoterMemory memory, NodeId node, long incarnation) {
-        return Optional.ofNullable(memory.longer().get(node))
-                .filter(known -> known.incarnation() >= incarnation)
-                .map(LongPromise::length)
-                .orElse(Duration.ZERO);
+        LongPromise known = memory.longer().get(node);
+        return known != null && known.incarnation() >= incarnation ? known.length() : Duration.ZERO;
     }
 
     /** Sets the coordinator's epoch from the records. Earlier coordinators are refused. */
@@ -388,9 +386,11 @@ public final class LocalVoter {
 
     /** Returns each node's last request, which serves as a heartbeat. */
     public synchronized List<RenewalSeen> renewals() {
-        return voter.renewals(nanoTime.getAsLong()).stream()
-                .map(seen -> new RenewalSeen(
-                        seen.node(), seen.incarnation(), seen.age(), troubles.getOrDefault(seen.node(), "")))
-                .toList();
+        List<RenewalSeen> all = new ArrayList<>();
+        for (RenewalSeen seen : voter.renewals(nanoTime.getAsLong())) {
+            String trouble = troubles.getOrDefault(seen.node(), "");
+            all.add(trouble.isEmpty() ? seen : new RenewalSeen(seen.node(), seen.incarnation(), seen.age(), trouble));
+        }
+        return all;
     }
 }

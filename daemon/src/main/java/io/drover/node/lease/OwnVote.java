@@ -23,8 +23,7 @@ final class OwnVote {
 
     /** Notes which voters are alive, going by their promises to this node. Runs on the lease's loop. */
     void judge(LeaseHolder holder, long now) {
-        long since =
-                now - holder.terms().renewEvery().multipliedBy(LIVE_RENEWALS).toNanos();
+        long since = now - holder.terms().renewEvery().toNanos() * LIVE_RENEWALS;
         completesMajority = holder.needs(self, since);
     }
 

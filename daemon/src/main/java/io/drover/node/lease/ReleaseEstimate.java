@@ -5,9 +5,9 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.TimeOrder;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Estimates how long this host needs to pause or turn off its current guests, from what its agents and guards have
@@ -47,7 +47,7 @@ public final class ReleaseEstimate {
     void guestsAre(int number, Duration look) {
         guests = number;
         // A slow poll fades gradually, because more may follow.
-        Duration faded = slowestLook.multipliedBy(7).dividedBy(8);
+        Duration faded = Duration.ofNanos(slowestLook.toNanos() * 7 / 8);
         slowestLook = TimeOrder.longer(look.minus(stall), faded);
         stall = Duration.ZERO;
     }
@@ -58,12 +58,11 @@ public final class ReleaseEstimate {
      * @param usual the longest time between two turns
      */
     void agentRuns(long nowNanos, Duration usual) {
-        lastTurn.map(last -> Duration.ofNanos(nowNanos - last))
-                .filter(gap -> gap.compareTo(usual) > 0)
-                .ifPresent(gap -> {
-                    stall = gap;
-                    stalledUntil = Optional.of(nowNanos);
-                });
+        Duration gap = Duration.ofNanos(nowNanos - lastTurn.orElse(nowNanos));
+        if (gap.compareTo(usual) > 0) {
+            stall = gap;
+            stalledUntil = Optional.of(nowNanos);
+        }
         lastTurn = Optional.of(nowNanos);
     }
 
@@ -101,14 +100,15 @@ public final class ReleaseEstimate {
      * @param nowNanos monotonic time from any fixed origin
      */
     boolean isTooLongFor(LeaseTerms terms, long nowNanos) {
-        List<GuardPage.Taken> last = Stream.of(page.holding(), page.killing())
-                .flatMap(Optional::stream)
-                .toList();
+        List<GuardPage.Taken> last = new ArrayList<>(2);
+        page.holding().ifPresent(last::add);
+        page.killing().ifPresent(last::add);
         if (!last.equals(known)) {
             known = last;
             knownSince = nowNanos;
         }
-        boolean isMeasured = nowNanos - knownSince < CLOSED_FOR.toNanos()
+        boolean isMeasured = !last.isEmpty()
+                && nowNanos - knownSince < CLOSED_FOR.toNanos()
                 && last.stream().anyMatch(taken -> taken.guests() <= 2 * guests);
         return isMeasured && !measured().fits(terms);
     }

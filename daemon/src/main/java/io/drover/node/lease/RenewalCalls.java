@@ -25,6 +25,7 @@ final class RenewalCalls {
 
     private final VoterClocks clocks = new VoterClocks();
     private final VoterPaths paths;
+    private VoterSet asked = VoterSet.NONE;
     private volatile Duration clockAhead = Duration.ZERO;
     private volatile String trouble = "";
     private final Loop loop;
@@ -89,7 +90,10 @@ final class RenewalCalls {
             loop.when(access.renewHere(request), take);
             return;
         }
-        paths.keepOnly(asking.voters().members());
+        if (!asking.voters().equals(asked)) {
+            asked = asking.voters();
+            paths.keepOnly(asked.members());
+        }
         Duration expected = Duration.ofNanos((long) (asking.terms().renewEvery().toNanos() * CALL_SHARE));
         for (String address : paths.due(voter, access.address(voter), sentAt)) {
             VoterPath way = new VoterPath(voter, address);

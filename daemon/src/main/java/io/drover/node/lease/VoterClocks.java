@@ -9,7 +9,6 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 
 /**
  * Compares the voters' clocks with this node's. Stored deadlines use the majority's time, so one wrong clock cannot
@@ -44,7 +43,10 @@ final class VoterClocks {
     Duration ahead(VoterSet voters) {
         List<Duration> known = new ArrayList<>();
         for (NodeId voter : voters.members()) {
-            Optional.ofNullable(aheadOf.get(voter)).ifPresent(known::add);
+            Duration ahead = aheadOf.get(voter);
+            if (ahead != null) {
+                known.add(ahead);
+            }
         }
         Collections.sort(known);
         if (known.isEmpty() || known.size() < voters.majority()) {
@@ -52,6 +54,8 @@ final class VoterClocks {
         }
         // Given two clocks, use the one that is behind, so that nothing expires early.
         Duration middle = known.get(known.size() / 2);
-        return middle.abs().compareTo(TOLERANCE) < 0 ? Duration.ZERO : middle;
+        return middle.compareTo(TOLERANCE) < 0 && middle.plus(TOLERANCE).compareTo(Duration.ZERO) > 0
+                ? Duration.ZERO
+                : middle;
     }
 }

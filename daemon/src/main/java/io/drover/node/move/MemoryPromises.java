@@ -31,6 +31,9 @@ final class MemoryPromises {
 
     /** Returns the bytes reserved but not yet in use. */
     long outstanding(Map<VmId, Long> taken) {
+        if (promises.byVm().isEmpty()) {
+            return 0;
+        }
         promises = promises.expired(uptime());
         return promises.outstanding(taken);
     }

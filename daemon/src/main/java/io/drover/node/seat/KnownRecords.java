@@ -35,7 +35,6 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The coordinator's cached records, with the versions its writes are based on. Runs on the node's loop. */
@@ -146,10 +145,9 @@ final class KnownRecords {
         Predicate<NodeId> isGone = source -> Optional.ofNullable(nodes.get(source))
                 .filter(NodeStates::isGone)
                 .isPresent();
-        return Stream.concat(
-                        CancelOrder.forSource(vms, operations, node).stream(),
-                        CancelOrder.forTarget(vms, node, isGone).stream())
-                .toList();
+        List<CancelOrder> orders = new ArrayList<>(CancelOrder.forSource(vms, operations, node));
+        orders.addAll(CancelOrder.forTarget(vms, node, isGone));
+        return orders;
     }
 
     /** Builds a view from the records and reports. */

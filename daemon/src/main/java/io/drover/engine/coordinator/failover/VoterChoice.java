@@ -8,7 +8,9 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Phase;
 import io.drover.model.VoterSet;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -61,7 +63,7 @@ public final class VoterChoice {
         if (unknown.isPresent()) {
             return without(view, unknown.get(), "is not a node of the cluster any more");
         }
-        if (voters.members().stream().anyMatch(view::isUnreadable)) {
+        if (member(view, view::isUnreadable).isPresent()) {
             // There is no way to tell whether that member should vote.
             return Optional.empty();
         }
@@ -95,11 +97,14 @@ public final class VoterChoice {
      */
     private static Optional<Voters.Change> withoutLeaving(ClusterView view) {
         VoterSet voters = view.voters();
-        Optional<NodeId> leaving = member(view, node -> isAlive(node, view) && isLeaving(node, view));
+        Optional<NodeId> leaving = member(view, node -> isLeaving(node, view) && isAlive(node, view));
+        if (leaving.isEmpty()) {
+            return Optional.empty();
+        }
         long staying = voters.members().stream()
                 .filter(node -> isAlive(node, view) && !isLeaving(node, view))
                 .count();
-        if (leaving.isEmpty() || staying == 0 || staying >= voters.majority()) {
+        if (staying == 0 || staying >= voters.majority()) {
             return Optional.empty();
         }
         return member(view, node -> !isAlive(node, view))
@@ -108,20 +113,21 @@ public final class VoterChoice {
     }
 
     private static boolean isLeaving(NodeId node, ClusterView view) {
-        return Optional.ofNullable(view.nodes().get(node))
-                .filter(known ->
-                        known.report().filter(said -> said.health().isLeaving()).isPresent()
-                                || known.record().isExpectedBack(view.now()))
-                .isPresent();
+        NodeView known = view.nodes().get(node);
+        return known != null
+                && (known.report().filter(report -> report.health().isLeaving()).isPresent()
+                        || known.record().isExpectedBack(view.now()));
     }
 
     /** Returns the target number of voters. */
     public static int wanted(ClusterView view) {
-        long wishing = view.nodes().values().stream()
-                .map(NodeView::record)
-                .filter(record -> record.voter() && record.incarnation() > 0)
-                .count();
-        return (int) Math.min(MOST, wishing);
+        int wishing = 0;
+        for (NodeView node : view.nodes().values()) {
+            if (node.record().voter() && node.record().incarnation() > 0) {
+                wishing++;
+            }
+        }
+        return Math.min(MOST, wishing);
     }
 
     /** In a full set, replaces a dead member with a live node, or a stand-in with a configured voter. */
@@ -162,14 +168,22 @@ public final class VoterChoice {
         return view.nodes().keySet().stream()
                 .filter(node -> !view.voters().members().contains(node))
                 .filter(node -> isAlive(node, view) && !isLeaving(node, view) && kind.test(node))
-                .min(Comparator.comparingLong(node -> view.settings()
-                        .placement()
-                        .racks()
-                        .crowding(view.voters().with(node).members())));
+                .min(Comparator.comparingLong(node -> crowdingWith(node, view)));
+    }
+
+    private static long crowdingWith(NodeId node, ClusterView view) {
+        List<NodeId> members = new ArrayList<>(view.voters().members());
+        members.add(node);
+        return view.settings().placement().racks().crowding(members);
     }
 
     private static Optional<NodeId> member(ClusterView view, Predicate<NodeId> kind) {
-        return view.voters().members().stream().filter(kind).findFirst();
+        for (NodeId node : view.voters().members()) {
+            if (kind.test(node)) {
+                return Optional.of(node);
+            }
+        }
+        return Optional.empty();
     }
 
     private static boolean wishes(NodeId node, ClusterView view) {
@@ -179,10 +193,10 @@ public final class VoterChoice {
     }
 
     private static boolean isDead(NodeId node, ClusterView view) {
-        return Optional.ofNullable(view.nodes().get(node))
-                .filter(known ->
-                        NodeStates.isGone(known.record()) && !known.record().isExpectedBack(view.now()))
-                .isPresent();
+        NodeView known = view.nodes().get(node);
+        return known != null
+                && NodeStates.isGone(known.record())
+                && !known.record().isExpectedBack(view.now());
     }
 
     public static boolean isAlive(NodeId node, ClusterView view) {

@@ -109,6 +109,9 @@ public final class HealthWatch {
         List<NodeView> critical = hosts.stream()
                 .filter(host -> level.apply(host).compareTo(HealthLevel.CRITICAL) >= 0)
                 .toList();
+        if (critical.isEmpty()) {
+            return found.withClosedSince(closed.are(List.of(), view.now()));
+        }
         Set<NodeId> beyond = critical.stream()
                 .filter(host -> host.record().mode() == NodeMode.ACTIVE)
                 .sorted(Comparator.comparing(level)

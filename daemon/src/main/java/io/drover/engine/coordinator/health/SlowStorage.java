@@ -23,6 +23,9 @@ final class SlowStorage {
     static Map<NodeId, String> of(List<NodeView> hosts) {
         Map<NodeId, String> slow = new HashMap<>();
         for (NodeView host : hosts) {
+            if (host.abilities().shares().isEmpty()) {
+                continue;
+            }
             host.abilities().shares().entrySet().stream()
                     .filter(share -> share.getValue().time().compareTo(NOTICEABLE) >= 0)
                     .map(Map.Entry::getKey)

@@ -91,10 +91,13 @@ public record ClusterView(
 
     /** Returns the operation that keeps all VMs off, while the cluster is stopped. */
     public Optional<Operation> clusterStop() {
-        return operations.values().stream()
-                .filter(operation -> operation.purpose() == Purpose.CLUSTER_STOP
-                        && !operation.state().isFinal())
-                .findFirst();
+        for (Operation operation : operations.values()) {
+            if (operation.purpose() == Purpose.CLUSTER_STOP
+                    && !operation.state().isFinal()) {
+                return Optional.of(operation);
+            }
+        }
+        return Optional.empty();
     }
 
     public Optional<VmRecord> vm(VmId vm) {
@@ -116,7 +119,7 @@ public record ClusterView(
 
     /** Whether the node has a record that cannot be read. */
     public boolean isUnreadable(NodeId node) {
-        return unreadable.containsKey("nodes/" + node);
+        return !unreadable.isEmpty() && unreadable.containsKey("nodes/" + node);
     }
 
     /** Whether any node has a record that cannot be read. */

@@ -108,9 +108,7 @@ public final class NodeStates {
     /** Whether the node's current incarnation has reported recently. */
     public static boolean isHeard(NodeView node, Instant now) {
         return node.report().isPresent()
-                && node.heard()
-                        .filter(heard -> Duration.between(heard.at(), now).compareTo(SILENCE) <= 0)
-                        .isPresent();
+                && !now.isAfter(node.heard().orElseThrow().at().plus(SILENCE));
     }
 
     /**

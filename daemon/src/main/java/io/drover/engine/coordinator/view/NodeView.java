@@ -9,12 +9,12 @@ import io.drover.model.NodeReport;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
 
 /**
  * Everything the coordinator knows about a node.
@@ -41,14 +41,10 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
             List<GuestReport> ailing,
             double guestLoad) {
         public Heard(NodeReport report, Instant at) {
-            this(report, at, byName(report));
-        }
-
-        private Heard(NodeReport report, Instant at, Map<VmId, GuestReport> guests) {
             this(
                     report,
                     at,
-                    guests,
+                    byName(report),
                     byNode(report),
                     report.guests().stream()
                             .filter(guest -> guest.vitals().isAiling())
@@ -58,11 +54,24 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
 
         /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
         public Heard followedBy(NodeReport next, Instant now) {
-            return new Heard(next, now, next.guests().equals(report.guests()) ? guests : byName(next));
+            return next.guests().equals(report.guests())
+                    ? new Heard(
+                            next,
+                            now,
+                            guests,
+                            byNode(next),
+                            ailing,
+                            next.resources().guestLoad())
+                    : new Heard(next, now);
         }
 
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
-            return report.lease().renewals().stream().collect(Collectors.groupingBy(RenewalSeen::node));
+            Map<NodeId, List<RenewalSeen>> byNode = new HashMap<>();
+            for (RenewalSeen seen : report.lease().renewals()) {
+                byNode.computeIfAbsent(seen.node(), unused -> new ArrayList<>(1))
+                        .add(seen);
+            }
+            return byNode;
         }
 
         private static Map<VmId, GuestReport> byName(NodeReport report) {

@@ -8,7 +8,6 @@ import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
@@ -59,9 +58,10 @@ public final class SignsOfLife {
     private static List<NodeView.Heard> reportsOfVoters(ClusterView view) {
         List<NodeView.Heard> reports = new ArrayList<>();
         for (NodeId voter : view.voters().members()) {
-            Optional.ofNullable(view.nodes().get(voter))
-                    .flatMap(NodeView::heard)
-                    .ifPresent(reports::add);
+            NodeView node = view.nodes().get(voter);
+            if (node != null && node.heard().isPresent()) {
+                reports.add(node.heard().get());
+            }
         }
         return reports;
     }
@@ -89,7 +89,7 @@ public final class SignsOfLife {
     static Optional<Instant> horizon(ClusterView view) {
         VoterSet voters = view.voters();
         List<NodeView.Heard> reports = reportsOfVoters(view);
-        reports.sort(Comparator.comparing(NodeView.Heard::at).reversed());
+        reports.sort((one, other) -> other.at().compareTo(one.at()));
         return voters.members().isEmpty() || reports.size() < voters.majority()
                 ? Optional.empty()
                 : Optional.of(reports.get(voters.majority() - 1).at());
@@ -114,7 +114,7 @@ public final class SignsOfLife {
         Instant lately = view.now()
                 .minus(TimeOrder.longer(
                         view.settings().failover().suspectAfter(),
-                        view.settings().lease().pausesAfter().dividedBy(2)));
+                        Duration.ofNanos(view.settings().lease().pausesAfter().toNanos() / 2)));
         return horizon(view)
                 .map(at -> !at.isAfter(lately))
                 .orElseGet(() -> view.node(self)

@@ -26,11 +26,21 @@ public final class MoveFigures {
                     .finishedAt()
                     .map(end -> Duration.between(end, round.view().now()).compareTo(LATE) < 0)
                     .orElse(true);
-            if (recent) {
+            if (recent && lacksFigures(round, operation)) {
                 round.put(operation.mapSteps(step ->
                         figures(round, operation, step).map(step::withResult).orElse(step)));
             }
         }
+    }
+
+    private static boolean lacksFigures(Round round, Operation operation) {
+        for (OperationStep step : operation.steps()) {
+            Optional<MigrationFigures> found = figures(round, operation, step);
+            if (found.isPresent() && !found.equals(step.result())) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private static Optional<MigrationFigures> figures(Round round, Operation operation, OperationStep step) {
