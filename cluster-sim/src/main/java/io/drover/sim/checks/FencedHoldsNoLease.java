@@ -1,34 +1,52 @@
 package io.drover.sim.checks;
 
-import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.model.FencingState;
 import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
-import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** An incarnation recorded as fenced never holds a lease again, whatever happens to its voters. */
 final class FencedHoldsNoLease extends Invariant {
+    private final Map<NodeId, NodeRecord> fenced = new TreeMap<>();
+
     FencedHoldsNoLease(SimCluster cluster, BiConsumer<String, String> report) {
         super("fenced holds no lease", cluster, report);
+        cluster.world().ensemble().truth(RecordKind.NODES).forEach(this::note);
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof NodeRecord node) {
+                fenced.remove(node.id());
+            }
+            if (change.after() instanceof NodeRecord node) {
+                note(node);
+            }
+        }
+    }
+
+    private void note(NodeRecord node) {
+        if (node.fencing() == FencingState.FENCED) {
+            fenced.put(node.id(), node);
+        }
     }
 
     @Override
     void look(long now) {
-        for (SimAgent agent : cluster.agents()) {
-            if (agent.leaseState() != LeaseState.HELD) {
-                continue;
-            }
-            Optional<NodeRecord> record = cluster.world()
-                    .ensemble()
-                    .truth(RecordKey.of(agent.machine().id()));
-            if (record.filter(
-                            node -> node.fencing() == FencingState.FENCED && node.incarnation() == agent.incarnation())
+        for (NodeRecord node : fenced.values()) {
+            if (cluster.agent(node.id())
+                    .filter(agent -> agent.incarnation() == node.incarnation() && agent.leaseState() == LeaseState.HELD)
                     .isPresent()) {
-                broken(cluster.console().describe(agent.machine().id()) + " ("
-                        + record.get().fencingProof() + ")");
+                broken(cluster.console().describe(node.id()) + " (" + node.fencingProof() + ")");
             }
         }
     }

@@ -74,6 +74,7 @@ final class NoHarm extends Invariant {
         if (!cluster.world().isFair()) {
             allExcusedUntil = now + AFTERMATH;
         }
+        Set<NodeId> granting = granting();
         for (Machine machine : cluster.world().machines()) {
             Contact contact = of(machine.id());
             List<Optional<GuardPage.Taken>> measured =
@@ -83,8 +84,8 @@ final class NoHarm extends Invariant {
                 contact.measured = measured;
                 contact.excusedUntil = now + AFTERMATH;
             }
-            contact.since = isInTouch(machine) ? contact.since.or(() -> Optional.of(now)) : Optional.empty();
-            if (contact.since.filter(since -> now - since >= IN_TOUCH).isPresent()) {
+            contact.since = isInTouch(machine, granting) ? Optional.of(contact.since.orElse(now)) : Optional.empty();
+            if (now - contact.since.orElse(now) >= IN_TOUCH) {
                 contact.lastSure = now;
             } else if (contact.since.orElse(now) - contact.lastSure
                     > terms.blip().toNanos()) {
@@ -93,25 +94,38 @@ final class NoHarm extends Invariant {
         }
     }
 
-    private boolean isInTouch(Machine machine) {
-        Optional<VoterSet> voters =
-                cluster.agent(machine.id()).filter(NoHarm::answers).map(SimAgent::voters);
-        return voters.filter(set -> set.members().stream()
-                                .filter(voter -> !displaced.contains(voter) && grants(voter, machine.id()))
-                                .count()
-                        >= set.majority())
-                .isPresent();
+    /** Returns the nodes that would grant a renewal that reaches them. */
+    private Set<NodeId> granting() {
+        Set<NodeId> granting = new HashSet<>();
+        for (SimAgent agent : cluster.agents()) {
+            if (answers(agent)
+                    && agent.isVoting()
+                    && !displaced.contains(agent.machine().id())) {
+                granting.add(agent.machine().id());
+            }
+        }
+        return granting;
+    }
+
+    private boolean isInTouch(Machine machine, Set<NodeId> granting) {
+        VoterSet voters = cluster.agent(machine.id())
+                .filter(NoHarm::answers)
+                .map(SimAgent::voters)
+                .orElse(VoterSet.NONE);
+        int missing = voters.majority();
+        for (NodeId voter : voters.members()) {
+            if (missing > 0 && granting.contains(voter) && reaches(machine, voter)) {
+                missing--;
+            }
+        }
+        return missing == 0;
     }
 
     /** A host with a new disk learns a voter's further addresses only from an answer in the first network. */
-    private boolean grants(NodeId voter, NodeId node) {
-        boolean isReached = cluster.machine(node).disk().wasWiped()
-                ? cluster.network().carriesRenewalsInFirstNetwork(node, voter)
-                : cluster.network().carriesRenewals(node, voter);
-        return cluster.agent(voter)
-                        .filter(agent -> answers(agent) && agent.isVoting())
-                        .isPresent()
-                && isReached;
+    private boolean reaches(Machine machine, NodeId voter) {
+        return machine.disk().wasWiped()
+                ? cluster.network().carriesRenewalsInFirstNetwork(machine.id(), voter)
+                : cluster.network().carriesRenewals(machine.id(), voter);
     }
 
     private static boolean answers(SimAgent agent) {

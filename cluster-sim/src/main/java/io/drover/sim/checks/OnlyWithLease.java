@@ -18,14 +18,19 @@ final class OnlyWithLease extends Invariant {
     private final Executions executions;
     private final long killTime;
 
-    /** When each node was last seen holding a lease, in virtual time. */
-    private final Map<NodeId, Long> lastHeld = new HashMap<>();
+    private final Map<NodeId, Lease> leases = new HashMap<>();
 
-    /** Each node's deadline when it was last looked at, by its own clock. */
-    private final Map<NodeId, Long> lastEnds = new HashMap<>();
+    /** What was seen of one node's lease. */
+    private static final class Lease {
+        /** Its deadline when it was last looked at, by the node's clock. */
+        private long endsAt = Long.MIN_VALUE;
 
-    /** When each node's deadline last moved forward, in virtual time. */
-    private final Map<NodeId, Long> renewedAt = new HashMap<>();
+        /** When the deadline last moved forward, in virtual time. */
+        private long renewedAt;
+
+        /** When it was last seen held, in virtual time; negative if never. */
+        private long heldAt = -1;
+    }
 
     OnlyWithLease(SimCluster cluster, Executions executions, BiConsumer<String, String> report) {
         super("only with a lease", cluster, report);
@@ -37,7 +42,7 @@ final class OnlyWithLease extends Invariant {
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
         if (isExecuting && !isUnforeseen && executions.isLeased(vm)) {
-            long over = over(host);
+            long over = over(cluster.machine(host));
             if (over > killTime) {
                 broken(vm + " begins on " + host + " (" + why + "), whose lease ended " + over / 1_000_000 + " ms ago");
             }
@@ -49,7 +54,7 @@ final class OnlyWithLease extends Invariant {
         // Include hosts that run nothing yet, because later checks compare against this one.
         Map<NodeId, Long> overdue = new HashMap<>();
         for (Machine machine : cluster.world().machines()) {
-            long over = over(machine.id());
+            long over = over(machine);
             if (over > killTime && machine.isPowered() && !isEarly(machine, now)) {
                 overdue.put(machine.id(), over);
             }
@@ -85,10 +90,10 @@ final class OnlyWithLease extends Invariant {
      * that, and may overrun it if its voters have not granted a longer lease.
      */
     private boolean isEarly(Machine machine, long now) {
-        Long renewed = renewedAt.get(machine.id());
+        Lease lease = leases.get(machine.id());
         return machine.hypervisor().calls().isSlowToStop()
-                && renewed != null
-                && now - renewed <= cluster.terms().duration().toNanos() + killTime;
+                && lease != null
+                && now - lease.renewedAt <= cluster.terms().duration().toNanos() + killTime;
     }
 
     /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
@@ -104,22 +109,22 @@ final class OnlyWithLease extends Invariant {
      * that its lease ends earlier than it thought, because it needs longer to
      * self-fence. It can only begin self-fencing from then on, and the promises themselves last longer.
      */
-    private long over(NodeId host) {
-        Machine machine = cluster.machine(host);
-        Optional<Long> killAt = machine.page().read().map(Deadlines::killAt);
-        if (killAt.isEmpty()) {
+    private long over(Machine machine) {
+        Optional<Deadlines> deadlines = machine.page().read();
+        if (deadlines.isEmpty()) {
             return Long.MAX_VALUE;
         }
-        Long before = lastEnds.put(host, killAt.get());
-        if (before == null || killAt.get() > before) {
-            renewedAt.put(host, cluster.world().kernel().now());
-        }
+        long killAt = deadlines.get().killAt();
         long now = cluster.world().kernel().now();
-        long over = machine.clock().read() - killAt.get();
-        if (over < 0) {
-            lastHeld.put(host, now);
-            return over;
+        Lease lease = leases.computeIfAbsent(machine.id(), unused -> new Lease());
+        if (killAt > lease.endsAt) {
+            lease.renewedAt = now;
         }
-        return Math.min(over, now - lastHeld.getOrDefault(host, now - over));
+        lease.endsAt = killAt;
+        long over = machine.clock().read() - killAt;
+        if (over < 0) {
+            lease.heldAt = now;
+        }
+        return lease.heldAt < 0 ? over : Math.min(over, now - lease.heldAt);
     }
 }

@@ -1,8 +1,7 @@
 package io.drover.sim.kernel;
 
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
+import java.util.PriorityQueue;
 
 /**
  * Virtual time and its event queue. Not thread-safe.
@@ -13,23 +12,26 @@ import java.util.List;
  * and soft ones run late.
  */
 public final class Kernel {
-    private static final int FIRST_CAPACITY = 256;
+    private enum Kind {
+        PENDING,
+        PLANNED,
+        PERIODIC,
+        SOFT
+    }
+
+    /** Events of the same time run in the order in which they were scheduled. */
+    private record Event(long time, long order, Runnable action, Kind kind) implements Comparable<Event> {
+        @Override
+        public int compareTo(Event other) {
+            return time == other.time ? Long.compare(order, other.order) : Long.compare(time, other.time);
+        }
+    }
+
+    private final PriorityQueue<Event> events = new PriorityQueue<>();
 
     private long now;
     private long sequence;
     private int pending;
-
-    // A binary heap in parallel arrays, to avoid allocating an object per entry.
-    private long[] times = new long[FIRST_CAPACITY];
-    private long[] orders = new long[FIRST_CAPACITY];
-    private Runnable[] actions = new Runnable[FIRST_CAPACITY];
-    private byte[] kinds = new byte[FIRST_CAPACITY];
-    private int size;
-
-    private static final byte PENDING = 0;
-    private static final byte PLANNED = 1;
-    private static final byte PERIODIC = 2;
-    private static final byte SOFT = 3;
 
     private Runnable afterEach = () -> {};
 
@@ -48,17 +50,17 @@ public final class Kernel {
 
     /** Schedules a pending event, which runs once after a short delay. */
     public void after(long nanos, Runnable action) {
-        add(now + Math.max(0, nanos), action, PENDING);
+        add(now + Math.max(0, nanos), action, Kind.PENDING);
     }
 
     /** Schedules a planned event, which runs once at a known time. */
     public void plan(long at, Runnable action) {
-        add(Math.max(now, at), action, PLANNED);
+        add(Math.max(now, at), action, Kind.PLANNED);
     }
 
     /** Schedules a soft event, which runs once and may be late if nothing happens before it. */
     public void soft(long nanos, Runnable action) {
-        add(now + Math.max(0, nanos), action, SOFT);
+        add(now + Math.max(0, nanos), action, Kind.SOFT);
     }
 
     /**
@@ -72,13 +74,13 @@ public final class Kernel {
             throw new IllegalArgumentException("period: " + period + " ns (expected: > 0)");
         }
         Periodic periodic = new Periodic(period, action);
-        add(now + first, periodic, PERIODIC);
+        add(now + first, periodic, Kind.PERIODIC);
         return periodic;
     }
 
     /** Runs all events due by the given time and advances the clock to it. */
     public void runUntil(long end) {
-        while (size > 0 && times[0] <= end) {
+        while (!events.isEmpty() && nextAt() <= end) {
             step();
         }
         now = Math.max(now, end);
@@ -86,24 +88,22 @@ public final class Kernel {
 
     /** Runs the next event. Returns false if there is none. */
     public boolean step() {
-        if (size == 0) {
+        Event event = events.poll();
+        if (event == null) {
             return false;
         }
-        now = times[0];
-        Runnable action = actions[0];
-        byte kind = kinds[0];
-        removeFirst();
-        if (kind == PENDING) {
+        now = event.time;
+        if (event.kind == Kind.PENDING) {
             pending--;
         }
-        action.run();
+        event.action.run();
         afterEach.run();
         return true;
     }
 
     /** Returns the time of the next event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextAt() {
-        return size == 0 ? Long.MAX_VALUE : times[0];
+        return events.isEmpty() ? Long.MAX_VALUE : events.element().time;
     }
 
     /** Returns whether no event is pending: all remaining ones are planned, periodic or soft. */
@@ -114,9 +114,9 @@ public final class Kernel {
     /** Returns the time of the next planned event, or {@link Long#MAX_VALUE} if there is none. */
     public long nextPlanned() {
         long next = Long.MAX_VALUE;
-        for (int i = 0; i < size; i++) {
-            if (kinds[i] == PLANNED) {
-                next = Math.min(next, times[i]);
+        for (Event event : events) {
+            if (event.kind == Kind.PLANNED) {
+                next = Math.min(next, event.time);
             }
         }
         return next;
@@ -132,103 +132,27 @@ public final class Kernel {
             throw new IllegalStateException("leap from " + now + " to " + to + " ns: " + pending
                     + " pending, next planned at " + nextPlanned() + " (expected: a quiet stretch)");
         }
-        List<Entry> kept = new ArrayList<>(size);
-        for (int i = 0; i < size; i++) {
-            kept.add(new Entry(times[i], orders[i], actions[i], kinds[i]));
-        }
-        Arrays.fill(actions, 0, size, NOTHING);
-        size = 0;
+        List<Event> kept = List.copyOf(events);
+        events.clear();
         now = to;
-        for (Entry entry : kept) {
-            long time = entry.time;
-            if (entry.kind == PERIODIC && time < to) {
-                long period = ((Periodic) entry.action).period;
+        for (Event event : kept) {
+            long time = event.time;
+            if (event.kind == Kind.PERIODIC && time < to) {
+                long period = ((Periodic) event.action).period;
                 time += (to - time + period - 1) / period * period;
             }
-            if (entry.kind == SOFT) {
+            if (event.kind == Kind.SOFT) {
                 time = Math.max(time, to);
             }
-            push(time, entry.order, entry.action, entry.kind);
+            events.add(new Event(time, event.order, event.action, event.kind));
         }
     }
 
-    private record Entry(long time, long order, Runnable action, byte kind) {}
-
-    @SuppressWarnings("UnnecessaryLambda") // put into an array, not called by name
-    private static final Runnable NOTHING = () -> {};
-
-    private void add(long time, Runnable action, byte kind) {
-        if (kind == PENDING) {
+    private void add(long time, Runnable action, Kind kind) {
+        if (kind == Kind.PENDING) {
             pending++;
         }
-        push(time, sequence++, action, kind);
-    }
-
-    private void push(long time, long order, Runnable action, byte kind) {
-        if (size == times.length) {
-            grow();
-        }
-        int hole = size++;
-        while (hole > 0) {
-            int parent = (hole - 1) >>> 1;
-            if (!isBefore(time, order, times[parent], orders[parent])) {
-                break;
-            }
-            move(parent, hole);
-            hole = parent;
-        }
-        place(hole, time, order, action, kind);
-    }
-
-    private void removeFirst() {
-        size--;
-        long time = times[size];
-        long order = orders[size];
-        Runnable action = actions[size];
-        byte kind = kinds[size];
-        actions[size] = NOTHING;
-        if (size == 0) {
-            return;
-        }
-        int hole = 0;
-        while (true) {
-            int child = 2 * hole + 1;
-            if (child >= size) {
-                break;
-            }
-            if (child + 1 < size && isBefore(times[child + 1], orders[child + 1], times[child], orders[child])) {
-                child++;
-            }
-            if (!isBefore(times[child], orders[child], time, order)) {
-                break;
-            }
-            move(child, hole);
-            hole = child;
-        }
-        place(hole, time, order, action, kind);
-    }
-
-    private static boolean isBefore(long time, long order, long otherTime, long otherOrder) {
-        return time < otherTime || (time == otherTime && order < otherOrder);
-    }
-
-    private void move(int from, int to) {
-        place(to, times[from], orders[from], actions[from], kinds[from]);
-    }
-
-    private void place(int at, long time, long order, Runnable action, byte kind) {
-        times[at] = time;
-        orders[at] = order;
-        actions[at] = action;
-        kinds[at] = kind;
-    }
-
-    private void grow() {
-        int capacity = times.length * 2;
-        times = Arrays.copyOf(times, capacity);
-        orders = Arrays.copyOf(orders, capacity);
-        actions = Arrays.copyOf(actions, capacity);
-        kinds = Arrays.copyOf(kinds, capacity);
+        events.add(new Event(time, sequence++, action, kind));
     }
 
     /** An event that repeats until it is cancelled. */
@@ -249,7 +173,7 @@ public final class Kernel {
         @Override
         public void run() {
             if (!cancelled) {
-                add(now + period, this, PERIODIC);
+                add(now + period, this, Kind.PERIODIC);
                 action.run();
             }
         }

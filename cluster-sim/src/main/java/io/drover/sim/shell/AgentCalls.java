@@ -80,7 +80,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                                         other.machine().id()),
                                         other.lease().keeper().furtherPaths()))),
                         (Renewed renewed) -> answer.complete(sabotaged(renewed)));
-        return sabotaged(address + request.incarnation(), answer);
+        return defects.isEmpty() ? answer : sabotaged(address + request.incarnation(), answer);
     }
 
     private Renewed sabotaged(Renewed renewed) {

@@ -66,23 +66,28 @@ public final class AgentNetwork {
     /** Returns whether a node's renewals reach a voter and are answered, in any network. */
     public boolean carriesRenewals(NodeId node, NodeId voter) {
         return carriesRenewalsInFirstNetwork(node, voter)
-                || furtherAddresses(voter).stream().anyMatch(address -> carriesRenewals(node, address));
+                || (cluster.plan().hasSecondNetwork()
+                        && carriesRenewals(node, voter, cluster.world().secondNetwork()));
     }
 
     /** Returns whether a node's renewals reach a voter and are answered, in the network of its record. */
     public boolean carriesRenewalsInFirstNetwork(NodeId node, NodeId voter) {
-        return node.equals(voter) || carriesRenewals(node, AgentCalls.addressOf(voter));
+        return node.equals(voter)
+                || carriesRenewals(node, voter, cluster.world().network());
     }
 
     /** Returns whether a node's renewals reach an address and are answered. */
     boolean carriesRenewals(NodeId node, String address) {
+        NodeId voter = nodesAt.get(address);
+        return voter != null && carriesRenewals(node, voter, networkOf(address));
+    }
+
+    private boolean carriesRenewals(NodeId node, NodeId voter, Network network) {
         int here = cluster.machine(node).number();
+        int there = cluster.machine(voter).number();
         return !withLostRenewals.contains(node)
-                && nodeAt(address)
-                        .map(voter -> cluster.machine(voter).number())
-                        .filter(there -> networkOf(address).carriesRenewals(here, there)
-                                && networkOf(address).carriesRenewals(there, here))
-                        .isPresent();
+                && network.carriesRenewals(here, there)
+                && network.carriesRenewals(there, here);
     }
 
     private Network networkOf(String address) {
@@ -100,9 +105,10 @@ public final class AgentNetwork {
     /** Like {@link #ask}, for a renewal. */
     <T> void renew(NodeId from, String address, BiConsumer<SimAgent, Consumer<T>> question, Consumer<T> answer) {
         Network network = networkOf(address);
-        nodeAt(address)
-                .filter(to -> !withLostRenewals.contains(from))
-                .ifPresent(to -> ask(from, to, network, network::carriesRenewals, question, answer));
+        NodeId to = nodesAt.get(address);
+        if (to != null && !withLostRenewals.contains(from)) {
+            ask(from, to, network, network::carriesRenewals, question, answer);
+        }
     }
 
     private <T> void ask(

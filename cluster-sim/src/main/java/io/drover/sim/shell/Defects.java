@@ -18,4 +18,8 @@ public final class Defects {
     public boolean has(Defect defect) {
         return present.contains(defect);
     }
+
+    boolean isEmpty() {
+        return present.isEmpty();
+    }
 }

@@ -26,6 +26,9 @@ final class Sabotage {
     }
 
     ClusterView view(ClusterView view) {
+        if (defects.isEmpty()) {
+            return view;
+        }
         Findings real = view.findings();
         Optional<Instant> knownSince = real.votersKnownSince();
         if (defects.has(Defect.VOTERS_CHANGE_AT_ONCE)) {

@@ -106,6 +106,9 @@ public final class StoreMembers {
 
     /** Lets the servers that follow a leader learn the members. Those that no agent manages add themselves. */
     void look() {
+        if (!isManaged && servers().size() == ensemble.size()) {
+            return;
+        }
         SortedSet<Integer> serving = ensemble.numbers(server -> server.isServing);
         if (isManaged) {
             tell(serving);

@@ -36,7 +36,11 @@ public final class VirtualLoop implements Loop {
 
     @Override
     public void execute(Runnable task) {
-        program.run(life, () -> run(task));
+        if (program.isResponsive() && program.life() == life) {
+            run(task);
+        } else {
+            program.run(life, () -> run(task));
+        }
     }
 
     private void run(Runnable task) {

@@ -9,9 +9,9 @@ import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** The simulated environment of a cluster. */
@@ -25,7 +25,7 @@ public final class World {
     private final Network secondNetwork;
     private final Storage storage = new Storage();
     private final GuestFaults faults = new GuestFaults();
-    private final Map<NodeId, Machine> machines = new TreeMap<>();
+    private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
     private final List<Machine> inOrder = new ArrayList<>();
     private final Ensemble ensemble;
     private final Truth truth;
