@@ -6,9 +6,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Care;
 import io.drover.model.ErrorKind;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.Obstacle;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Tie;
@@ -135,7 +135,7 @@ public final class Discoveries {
                 .filter(network -> !host.resources().networks().contains(network))
                 .map(network -> "has no virtual switch '" + network + "'")
                 .findFirst()
-                .or(() -> host.abilities().host().lack(vm.atRest()).map(HostAbilities.Lack::why));
+                .or(() -> host.abilities().host().lack(vm.atRest()).map(Obstacle::why));
     }
 
     /**

@@ -129,7 +129,7 @@ final class HealthProblems {
                 && view.operations().values().stream()
                         .allMatch(operation -> operation.state().isFinal());
         return validation.failovers().entrySet().stream()
-                .filter(vm -> isAtRest && vm.getValue().obstacle() == Validation.Obstacle.LACK)
+                .filter(vm -> isAtRest && vm.getValue().finding() == Validation.Finding.HOSTS_LACK)
                 .sorted(Map.Entry.comparingByKey())
                 .map(vm -> "VM " + vm.getKey() + " could not fail over: "
                         + vm.getValue().why())

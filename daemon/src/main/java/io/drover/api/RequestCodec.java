@@ -431,8 +431,8 @@ public final class RequestCodec {
                         .setReason(move.why())));
         plan.blocked()
                 .forEach(blocked -> message.addBlocked(BlockedMove.newBuilder()
-                        .setVm(blocked.vm().value())
-                        .setReason(blocked.reason())
+                        .setVm(blocked.vm().orElseThrow().value())
+                        .setReason(blocked.why())
                         .setRemedy(blocked.remedy())));
         return message.build();
     }

@@ -32,20 +32,13 @@ public record HostAbilities(
         copies = Set.copyOf(copies);
     }
 
-    /**
-     * Why a host cannot run a VM.
-     *
-     * @param why worded to follow the host's name
-     */
-    public record Lack(String why, String remedy) {}
-
     /** Returns why the host cannot run a VM, or empty if it can as far as is known. */
-    public Optional<Lack> lack(VmSpec vm) {
+    public Optional<Obstacle> lack(VmSpec vm) {
         if (copies.contains(vm.id())) {
-            return Optional.of(new Lack("has a replica or another copy of it", "choose another host"));
+            return Optional.of(Obstacles.otherCopy());
         }
         VmTraits traits = vm.traits();
-        Optional<Lack> noRoom = traits.carriedBytes() > 0 ? lackOfRoom(traits.carriedBytes()) : Optional.empty();
+        Optional<Obstacle> noRoom = traits.carriedBytes() > 0 ? lackOfRoom(traits.carriedBytes()) : Optional.empty();
         if (noRoom.isPresent()) {
             return noRoom;
         } else if (!traits.isKnown()) {
@@ -53,12 +46,11 @@ public record HostAbilities(
         }
         Optional<Tie> pin = traits.pin();
         if (pin.isPresent() && !traits.host().equalsIgnoreCase(computer)) {
-            String remedy = pin.get() == Tie.LOCAL_FILES ? Tie.WITH_FILES : "run it on " + traits.host();
-            return Optional.of(new Lack("is not its host, and " + pin.get().text(), remedy));
+            return Optional.of(Obstacles.pinned(pin.get(), traits.host()));
         }
         return traits.needs().stream()
                 .filter(need -> !has(need))
-                .map(need -> new Lack(need.lack(), need.remedy()))
+                .map(Obstacles::unmet)
                 .findFirst()
                 .or(() -> storage(vm));
     }
@@ -68,16 +60,13 @@ public record HostAbilities(
         return bytes == 0 ? this : withLocalFolder(localFolder.map(folder -> folder.after(bytes)));
     }
 
-    /** The text leaves out how much is free, because it goes into records, which must not change every round. */
-    private Optional<Lack> lackOfRoom(long bytes) {
+    private Optional<Obstacle> lackOfRoom(long bytes) {
         if (localFolder.isEmpty()) {
-            return Optional.of(new Lack("names no folder for local disks", "set hypervisor.localFolder on that host"));
+            return Optional.of(Obstacles.noLocalFolder());
         }
         return localFolder
                 .filter(folder -> folder.free() < bytes)
-                .map(folder -> new Lack(
-                        "has less than " + ByteCount.text(bytes) + " free in " + folder.path(),
-                        "make room in that folder"));
+                .map(folder -> Obstacles.noDiskSpace(folder.path(), bytes));
     }
 
     private boolean has(Need need) {
@@ -85,9 +74,8 @@ public record HostAbilities(
         return offered == null || need.anyOf().stream().anyMatch(offered::contains);
     }
 
-    private Optional<Lack> storage(VmSpec vm) {
-        return lostShare(vm)
-                .map(share -> new Lack("does not reach " + share, "repair the host's access to that storage"));
+    private Optional<Obstacle> storage(VmSpec vm) {
+        return lostShare(vm).map(Obstacles::noStorage);
     }
 
     /** Returns a share with a disk of the VM that the host does not reach. */

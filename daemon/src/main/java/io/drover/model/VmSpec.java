@@ -176,13 +176,6 @@ public record VmSpec(
         return liveMigratable && care != Care.WATCHED && traits.ties().isEmpty();
     }
 
-    /** Returns why it does not {@linkplain #movesLive move live}, as a sentence about the VM. */
-    public String whyNotLive() {
-        return traits.tie()
-                .map(tie -> "it cannot move live, because " + tie.text())
-                .orElse(care == Care.WATCHED ? "it is only watched" : "it cannot move live");
-    }
-
     /** Returns the VM as a start from its disks needs it: with its startup memory, and on any processor. */
     public VmSpec atRest() {
         if (!traits.isKnown()) {

@@ -11,6 +11,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacles;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.model.VmId;
@@ -79,7 +80,7 @@ public record PlanningProblem(
         for (Node node : nodes) {
             Host host = new Host(
                     node.id,
-                    node.isEvacuated ? Optional.of("is being evacuated") : Optional.empty(),
+                    node.isEvacuated ? Optional.of(Obstacles.closed("is being evacuated")) : Optional.empty(),
                     HealthLevel.HEALTHY,
                     node.memory,
                     node.memory,

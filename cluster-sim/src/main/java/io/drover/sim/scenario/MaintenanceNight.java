@@ -75,7 +75,9 @@ final class MaintenanceNight {
                 Optional.empty(),
                 DrainPolicy.DEFAULT);
         return Intake.answer(view().orElseThrow(), dryRun) instanceof Verdict.Planned planned
-                ? planned.plan().blocked().stream().map(vm -> vm.vm().value()).collect(Collectors.toSet())
+                ? planned.plan().blocked().stream()
+                        .map(vm -> vm.vm().orElseThrow().value())
+                        .collect(Collectors.toSet())
                 : Set.of();
     }
 

@@ -11,8 +11,8 @@ import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
 import io.drover.model.HostedVm;
+import io.drover.model.Obstacle;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -100,7 +100,7 @@ abstract class EstateFixture {
 
     /** Returns why HV2 cannot run the VM, as placement would find it. */
     Optional<String> lackOfHv2() {
-        return management(site.two).survey(false).abilities().lack(recorded()).map(HostAbilities.Lack::why);
+        return management(site.two).survey(false).abilities().lack(recorded()).map(Obstacle::why);
     }
 
     /** Returns the problems that the hosts find with a move from HV1 to HV2. */

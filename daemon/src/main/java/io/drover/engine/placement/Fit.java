@@ -1,17 +1,16 @@
 package io.drover.engine.placement;
 
-import io.drover.engine.placement.Choice.Refusal;
-import io.drover.model.ByteCount;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
+import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
-import io.drover.model.text.Summaries;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The hard constraints on one party of VMs. Every planner asks here. A host must be open, be a possible owner, have the
@@ -41,9 +40,11 @@ final class Fit {
     }
 
     /** Returns why a host cannot take the party, or empty if it can. */
-    Optional<Refusal> refusal(Host host) {
-        Optional<Refusal> refusal = hindrance(host, true);
-        return refusal.isPresent() ? refusal : lackOfRoom(party.newTo(host), host);
+    Optional<Obstacle> refusal(Host host) {
+        return hindrance(host, true)
+                .or(() -> lackOfRoom(party.newTo(host), host))
+                .map(found -> found.at(host.id())
+                        .holding(found.vm().orElse(party.movers().get(0).id())));
     }
 
     /** Returns whether a host could take the party if other VMs left it. */
@@ -56,41 +57,34 @@ final class Fit {
         return hindrance(host, true).isEmpty();
     }
 
-    private Optional<Refusal> hindrance(Host host, boolean countsRivals) {
+    private Optional<Obstacle> hindrance(Host host, boolean countsRivals) {
         if (host.closed().isPresent()) {
-            return refused(host, host.closed().get(), "");
+            return host.closed();
         }
         if (barred.contains(host.id())) {
-            return refused(host, "refused it, or has it already", "");
+            return Optional.of(Obstacles.passedOver());
         }
         for (VmSpec vm : party.movers()) {
-            Optional<Refusal> objection = objection(vm, host, countsRivals);
+            Optional<Obstacle> objection = objection(vm, host, countsRivals);
             if (objection.isPresent() && !host.vms().contains(vm.id())) {
                 return party.movers().size() == 1
                         ? objection
-                        : refused(
-                                host,
-                                "for " + vm.id() + ": " + objection.get().why(),
-                                objection.get().remedy());
+                        : Optional.of(
+                                Obstacles.ofMember(vm.id(), objection.get()).holding(vm.id()));
             }
         }
         return Optional.empty();
     }
 
-    private Optional<Refusal> objection(VmSpec vm, Host host, boolean countsRivals) {
-        Optional<Refusal> found = unsuitable(vm, host);
+    private Optional<Obstacle> objection(VmSpec vm, Host host, boolean countsRivals) {
+        Optional<Obstacle> found = unsuitable(vm, host);
         if (found.isEmpty() && countsRivals) {
             found = tooNear(vm, host);
         }
         for (int i = 0; found.isEmpty() && i < wideRules.size(); i++) {
-            WideRule rule = wideRules.get(i);
-            found = rule.objection(host.id()).flatMap(why -> refused(host, why, withoutRule(rule.name())));
+            found = wideRules.get(i).objection(host.id());
         }
         return found;
-    }
-
-    private static Optional<Refusal> refused(Host host, String why, String remedy) {
-        return Optional.of(new Refusal(host.id(), why, remedy));
     }
 
     /** Returns whether a host has room for VMs that it does not have yet. */
@@ -99,82 +93,47 @@ final class Fit {
                 && (guests == 0 || (host.cpusFree() >= cpus && host.guests() + guests <= host.guestsMax()));
     }
 
-    private Optional<Refusal> lackOfRoom(Party newcomers, Host host) {
+    private Optional<Obstacle> lackOfRoom(Party newcomers, Host host) {
         long needed = newcomers.memory();
         int guests = newcomers.movers().size();
         if (hasRoom(host, needed, newcomers.cpus(), guests)) {
             return Optional.empty();
         }
         if (guests == 0) {
-            return refused(
-                    host,
-                    "has given out " + ByteCount.text(-host.memoryFree()) + " of memory more than it has",
-                    Refusal.MAKE_ROOM);
+            return Optional.of(Obstacles.overcommitted(-host.memoryFree()));
         }
         if (host.guests() + guests > host.guestsMax()) {
-            return refused(
-                    host, "would have more than " + host.guestsMax() + " VMs, the limit of a node", "add a node");
+            return Optional.of(Obstacles.tooManyVms(host.guestsMax()));
         }
         if (host.memoryFree() >= needed) {
-            return refused(
-                    host,
-                    "would have more virtual processors than placement.cpuRatio allows",
-                    "raise placement.cpuRatio, or add a node");
+            return Optional.of(Obstacles.noProcessors());
         }
-        String whom = party.movers().size() == 1 ? "" : " for " + party.names() + ", which belong together";
-        String need = " memory free, " + ByteCount.text(needed) + " needed" + whom;
-        return Optional.of(new Refusal(
-                host.id(),
-                "has " + ByteCount.text(Math.max(0, host.memoryFree())) + " of" + need,
-                "has too little" + need,
-                Refusal.MAKE_ROOM));
+        return Optional.of(Obstacles.noMemory(host.memoryFree(), needed, party.movers()));
     }
 
     /** Returns why a host cannot run a VM, whatever else it has. */
-    static Optional<Refusal> unsuitable(VmSpec vm, Host host) {
+    static Optional<Obstacle> unsuitable(VmSpec vm, Host host) {
         if (!vm.mayRunOn(host.id())) {
-            // A long list would not fit into the records of a large drain.
-            String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
-                    ? "..."
-                    : vm.possibleOwners().stream().map(NodeId::value).collect(Collectors.joining(","));
-            return refused(
-                    host,
-                    "is not among its possible owners",
-                    "let it run on " + host.id() + ": drover vm set " + vm.id().argument() + " possibleOwners=" + owners
-                            + "," + host.id());
+            return Optional.of(Obstacles.notAnOwner(vm, host.id()));
         }
         for (String network : vm.networks()) {
             if (!host.networks().contains(network)) {
-                return refused(
-                        host,
-                        "has no virtual switch '" + network + "'",
-                        "create it on " + host.id() + ": in Hyper-V a virtual switch, for QEMU a Linux bridge");
+                return Optional.of(Obstacles.noSwitch(network, host.id()));
             }
         }
-        return host.abilities().lack(vm).flatMap(lack -> refused(host, lack.why(), lack.remedy()));
+        return host.abilities().lack(vm);
     }
 
-    private Optional<Refusal> tooNear(VmSpec vm, Host host) {
+    private Optional<Obstacle> tooNear(VmSpec vm, Host host) {
         for (Map.Entry<VmId, String> other : affinity.apartFrom(vm.id()).entrySet()) {
             VmId name = other.getKey();
             if (host.vms().contains(name) || host.leaving().contains(name)) {
-                return refused(
-                        host,
-                        "has " + name + ", from which rule '" + other.getValue() + "' keeps it apart",
-                        withoutRule(other.getValue()));
+                return Optional.of(Obstacles.tooNear(other.getValue(), RuleScope.HOST, name));
             }
             if (party.has(name)) {
-                return refused(
-                        host,
-                        "would have " + name + " too, from which rule '" + other.getValue()
-                                + "' keeps it apart, while another keeps them together",
-                        withoutRule(other.getValue()));
+                return Optional.of(Obstacles.contradiction(other.getValue(), name));
             }
         }
         return Optional.empty();
-    }
-
-    private static String withoutRule(String rule) {
-        return "do without the rule: drover rules remove " + rule;
     }
 }

@@ -4,6 +4,8 @@ import io.drover.model.HealthLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.PersistentSet;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -27,7 +29,7 @@ import java.util.Set;
  */
 public record Host(
         NodeId id,
-        Optional<String> closed,
+        Optional<Obstacle> closed,
         HealthLevel health,
         long memoryTotal,
         long memoryFree,
@@ -59,7 +61,7 @@ public record Host(
             List<String> networks) {
         this(
                 id,
-                closed,
+                closed.map(Obstacles::closed),
                 health,
                 memoryTotal,
                 memoryFree,
@@ -129,11 +131,16 @@ public record Host(
 
     /** Returns this host closed for the given reason, unless it is already closed. */
     public Host closedFor(String why) {
+        return closedBy(Obstacles.closed(why));
+    }
+
+    /** Returns this host closed by an obstacle, unless it is already closed. */
+    public Host closedBy(Obstacle obstacle) {
         return closed.isPresent()
                 ? this
                 : new Host(
                         id,
-                        Optional.of(why),
+                        Optional.of(obstacle),
                         health,
                         memoryTotal,
                         memoryFree,

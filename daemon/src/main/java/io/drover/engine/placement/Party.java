@@ -4,7 +4,6 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.List;
 import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * VMs that are placed on one node together: a group formed by a rule, or a single VM.
@@ -21,11 +20,6 @@ public record Party(List<VmSpec> movers, Set<VmId> companions) {
     /** Returns a party of one ungrouped VM. */
     public static Party of(VmSpec vm) {
         return new Party(List.of(vm), Set.of());
-    }
-
-    /** Returns the names of the VMs that move. */
-    String names() {
-        return movers.stream().map(vm -> vm.id().value()).collect(Collectors.joining(", "));
     }
 
     /** Returns the memory of the VMs that move, in bytes. */

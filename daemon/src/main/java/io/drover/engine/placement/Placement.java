@@ -2,10 +2,10 @@ package io.drover.engine.placement;
 
 import io.drover.engine.placement.Choice.Chosen;
 import io.drover.engine.placement.Choice.Nowhere;
-import io.drover.engine.placement.Choice.Refusal;
 import io.drover.model.ByteCount;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -54,7 +54,7 @@ public final class Placement {
             Set<NodeId> barred,
             Optional<NodeId> wanted) {
         Fit fit = new Fit(party, hosts, affinity, barred);
-        List<Refusal> refusals = new ArrayList<>();
+        List<Obstacle> refusals = new ArrayList<>();
         List<Host> open = new ArrayList<>();
         for (Host host : candidates) {
             if (wanted.isEmpty() || wanted.get().equals(host.id())) {
@@ -69,9 +69,9 @@ public final class Placement {
     }
 
     /** Returns a function that says why one of the hosts cannot take a VM, or gives empty if it can. */
-    public static Function<Host, Optional<String>> objections(VmSpec vm, Collection<Host> hosts, Affinity affinity) {
+    public static Function<Host, Optional<Obstacle>> objections(VmSpec vm, Collection<Host> hosts, Affinity affinity) {
         Fit fit = new Fit(Party.of(vm), hosts, affinity, Set.of());
-        return host -> fit.refusal(host).map(Refusal::why);
+        return fit::refusal;
     }
 
     /** Returns whether some host could take a demand if other VMs left it. */

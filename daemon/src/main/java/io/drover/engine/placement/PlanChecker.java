@@ -151,7 +151,7 @@ public final class PlanChecker {
             return Optional.of("there is no node " + move.target());
         }
         if (target.closed().isPresent()) {
-            return Optional.of(target.id() + " " + target.closed().get());
+            return Optional.of(target.id() + " " + target.closed().get().why());
         }
         if (!move.vm().possibleOwners().isEmpty() && !move.vm().possibleOwners().contains(target.id())) {
             return Optional.of(target.id() + " may not own it");

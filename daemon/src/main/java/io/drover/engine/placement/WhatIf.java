@@ -77,17 +77,17 @@ public final class WhatIf {
      * @param isBound whether its possible owners or the rules leave it no host, whatever the hosts have
      * @param rival a VM of higher priority that fits nowhere, and could get this one's room if others moved aside
      */
-    public record Fate(Choice choice, boolean isBound, Optional<VmId> rival) {}
+    public record Prospect(Choice choice, boolean isBound, Optional<VmId> rival) {}
 
     /** Returns where each VM of a node would go if it had to leave. */
-    public Map<VmId, Fate> fatesOn(NodeId node) {
+    public Map<VmId, Prospect> prospectsOn(NodeId node) {
         Solution plan = plan(List.of(node));
-        Map<VmId, Fate> fates = new HashMap<>();
+        Map<VmId, Prospect> prospects = new HashMap<>();
         Map<Priority, Optional<VmId>> rivals = new EnumMap<>(Priority.class);
         plan.placed().forEach(placed -> {
             Optional<VmId> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, own));
-            Fate fate = new Fate(new Choice.Chosen(placed.target(), ""), false, rival);
-            placed.demand().party().movers().forEach(vm -> fates.put(vm.id(), fate));
+            Prospect prospect = new Prospect(new Choice.Chosen(placed.target(), ""), false, rival);
+            placed.demand().party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         });
         for (Demand demand : plan.left()) {
             Fit fit = new Fit(demand.party(), plan.hosts(), affinity, Set.of());
@@ -96,10 +96,10 @@ public final class WhatIf {
                     .sorted(Comparator.comparing(Host::id))
                     .flatMap(host -> fit.refusal(host).stream())
                     .toList());
-            Fate fate = new Fate(nowhere, isBound(demand, plan.hosts()), Optional.empty());
-            demand.party().movers().forEach(vm -> fates.put(vm.id(), fate));
+            Prospect prospect = new Prospect(nowhere, isBound(demand, plan.hosts()), Optional.empty());
+            demand.party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         }
-        return fates;
+        return prospects;
     }
 
     private Optional<VmId> rival(Solution plan, Priority own) {

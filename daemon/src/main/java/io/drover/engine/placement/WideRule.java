@@ -2,11 +2,12 @@ package io.drover.engine.placement;
 
 import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Racks;
 import io.drover.model.VmId;
 import java.util.Collection;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -48,24 +49,19 @@ record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
         return found;
     }
 
-    String name() {
-        return rule.name();
-    }
-
     /** Returns how the party would break the rule on a node, or empty if it would not. */
-    Optional<String> objection(NodeId node) {
+    Optional<Obstacle> objection(NodeId node) {
         Optional<VmId> near = partners.entrySet().stream()
                 .filter(partner -> racks.share(rule.scope(), node, partner.getKey()))
                 .map(Map.Entry::getValue)
                 .findFirst();
-        String scope = rule.scope().name().toLowerCase(Locale.ROOT);
+
         if (rule.kind() == AffinityRule.Kind.SEPARATE) {
-            return near.map(
-                    vm -> "is in the " + scope + " of " + vm + ", from which rule '" + name() + "' keeps it apart");
+            return near.map(vm -> Obstacles.tooNear(rule.name(), rule.scope(), vm));
         }
         return partners.values().stream()
                 .filter(any -> near.isEmpty())
                 .findFirst()
-                .map(vm -> "is not in the " + scope + " of " + vm + ", with which rule '" + name() + "' keeps it");
+                .map(vm -> Obstacles.tooFar(rule.name(), rule.scope(), vm));
     }
 }

@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
@@ -141,11 +143,9 @@ class PlacementTest {
         VmSpec vm = vm(4, "", "b", "");
 
         assertThat(Placement.choose(vm, hosts, Set.of(), Optional.of(new NodeId("a"))))
-                .isEqualTo(new Choice.Nowhere(List.of(new Choice.Refusal(
-                        new NodeId("a"),
-                        "has 3 GiB of memory free, 4 GiB needed",
-                        "has too little memory free, 4 GiB needed",
-                        Choice.Refusal.MAKE_ROOM))));
+                .isEqualTo(new Choice.Nowhere(List.of(Obstacles.noMemory(3L << 30, 4L << 30, List.of(vm))
+                        .at(new NodeId("a"))
+                        .holding(vm.id()))));
     }
 
     @Test
@@ -158,7 +158,8 @@ class PlacementTest {
     @Test
     void anOvercommittedHostIsSaidToHaveNothingFree() {
         assertThat(Placement.objections(vm(4, "", "", ""), List.of(), Affinity.NONE)
-                        .apply(host("a 64 -8")))
+                        .apply(host("a 64 -8"))
+                        .map(Obstacle::why))
                 .contains("has 0 bytes of memory free, 4 GiB needed");
     }
 

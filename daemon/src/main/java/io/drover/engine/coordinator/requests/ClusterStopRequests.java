@@ -11,6 +11,7 @@ import io.drover.model.DrainStatus;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.Purpose;
@@ -89,11 +90,9 @@ final class ClusterStopRequests {
             wave.forEach(left::remove);
         }
         for (NodeId node : view.nodes().keySet()) {
-            OtherVms.left(view, node).forEach((why, vms) -> {
-                if (!vms.isEmpty()) {
-                    notes.add("left to " + node + ": " + Summaries.names(vms) + " (" + why + ")");
-                }
-            });
+            Obstacles.vmsByReason(OtherVms.left(view, node))
+                    .forEach((why, vms) ->
+                            notes.add("left to " + node + ": " + Summaries.names(vms) + " (" + why + ")"));
         }
         return notes;
     }

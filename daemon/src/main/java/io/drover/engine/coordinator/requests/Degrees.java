@@ -2,9 +2,9 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.model.Care;
 import io.drover.model.FeatureLevel;
+import io.drover.model.Obstacles;
 import io.drover.model.Tie;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -74,7 +74,7 @@ final class Degrees {
                         ? Verdicts.refused(what, Tie.ROLE.text(), "use Failover Cluster Manager")
                         : Verdicts.refused(
                                 what,
-                                OtherVms.WATCHED,
+                                Obstacles.watched(vm.id()).why(),
                                 "drover vm set " + vm.id().argument() + " care=moved"));
     }
 }

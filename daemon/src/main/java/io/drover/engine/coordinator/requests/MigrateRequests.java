@@ -14,6 +14,8 @@ import io.drover.model.DesiredState;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -68,9 +70,10 @@ final class MigrateRequests {
             return new Verdict.Planned(plan);
         }
         if (!plan.blocked().isEmpty()) {
-            Plan.Blocked first = plan.blocked().get(0);
-            String whose = first.vm().equals(vm.id()) ? "" : "for " + first.vm() + ", which moves with it: ";
-            return Verdicts.refused(what(vm), whose + first.reason(), "choose another target", first.remedy());
+            Obstacle first = plan.blocked().get(0);
+            VmId held = first.vm().orElseThrow();
+            String whose = held.equals(vm.id()) ? "" : "for " + held + ", which moves with it: ";
+            return Verdicts.refused(what(vm), whose + first.why(), "choose another target", first.remedy());
         }
         return begin(round, operation, plan);
     }
@@ -173,7 +176,8 @@ final class MigrateRequests {
         }
         boolean isStaying = isStorageOnly(request, placed.owner());
         if (vm.spec().isWatched() || (!isStaying && isNotLive(request, vm))) {
-            return Optional.of(vm.spec().takingAlong(request.storage()).whyNotLive());
+            return Optional.of(
+                    Obstacles.notLive(vm.spec().takingAlong(request.storage())).why());
         }
         Optional<Operation> busy = new Round(view).operationOn(vm.id());
         if (busy.isPresent()) {

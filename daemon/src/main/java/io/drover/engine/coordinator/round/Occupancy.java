@@ -16,6 +16,7 @@ import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
+import io.drover.model.Obstacles;
 import io.drover.model.PersistentSet;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
@@ -249,7 +250,7 @@ final class Occupancy {
         boolean isBusy = view.findings().health().busy().contains(node.id());
         return new Host(
                 node.id(),
-                NodeStates.closed(decided, view).or(() -> closed),
+                NodeStates.closed(decided, view).or(() -> closed).map(Obstacles::closed),
                 HostHealth.of(decided, view).worse(isBusy ? HealthLevel.WARNING : HealthLevel.HEALTHY),
                 report.map(said -> said.resources().memoryTotal()).orElse(0L),
                 report.map(said -> said.resources().memoryAvailable()).orElse(0L) - load.promised,

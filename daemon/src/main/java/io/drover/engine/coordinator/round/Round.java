@@ -9,6 +9,8 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
@@ -50,6 +52,7 @@ public final class Round {
     private final boolean isStopped;
     private final Map<Object, Pending> pending = new LinkedHashMap<>();
     private final Map<VmId, NodeId> reserved = new HashMap<>();
+    private final Map<OperationId, Map<VmId, Obstacle>> obstacles = new HashMap<>();
     private @Nullable Affinity affinity;
 
     /** Cached running operations, in request order; null after any change. */
@@ -312,6 +315,19 @@ public final class Round {
     /** Returns the node given to {@link #reserve}. */
     public Optional<NodeId> reserved(VmId vm) {
         return Optional.ofNullable(reserved.get(vm));
+    }
+
+    /** Notes what a step waits for, and returns the step with that message. Only the message is stored. */
+    public OperationStep holdUp(Operation operation, OperationStep step, Obstacle obstacle) {
+        obstacles
+                .computeIfAbsent(operation.id(), unused -> new HashMap<>())
+                .put(step.vm(), obstacle.holding(step.vm()));
+        return step.waitingFor(Obstacles.waiting(obstacle), obstacle.remedy());
+    }
+
+    /** Returns what was given to {@link #holdUp} for a VM's step. */
+    public Optional<Obstacle> obstacle(OperationId operation, VmId vm) {
+        return Optional.ofNullable(obstacles.getOrDefault(operation, Map.of()).get(vm));
     }
 
     /** Returns the node where memory is reserved for a VM. */

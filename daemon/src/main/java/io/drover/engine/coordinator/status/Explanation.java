@@ -9,6 +9,7 @@ import io.drover.model.ByteCount;
 import io.drover.model.DesiredState;
 import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
 import io.drover.model.Phase;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
@@ -40,7 +41,11 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
      *
      * @param why the objection, or the points in the node's favor
      */
-    public record Candidate(NodeId node, boolean possible, String why) {}
+    public record Candidate(NodeId node, Optional<Obstacle> obstacle, String why) {
+        public boolean possible() {
+            return obstacle.isEmpty();
+        }
+    }
 
     /** Explains one VM from the cluster view. */
     public static Explanation of(VmRecord vm, ClusterView view) {
@@ -116,17 +121,18 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
 
     private static List<Candidate> candidates(VmRecord vm, ClusterView view) {
         Round round = new Round(view);
-        Function<Host, Optional<String>> objections = Placement.objections(vm.spec(), round.hosts(), round.affinity());
+        Function<Host, Optional<Obstacle>> objections =
+                Placement.objections(vm.spec(), round.hosts(), round.affinity());
         Set<NodeId> here = vm.phase().nodes();
         List<Candidate> candidates = new ArrayList<>();
         for (Host host : round.hosts()) {
             if (here.contains(host.id()) && !(vm.phase() instanceof Phase.Stopped)) {
-                candidates.add(new Candidate(host.id(), true, "it is there"));
+                candidates.add(new Candidate(host.id(), Optional.empty(), "it is there"));
                 continue;
             }
-            Optional<String> objection = objections.apply(host);
-            candidates.add(
-                    new Candidate(host.id(), objection.isEmpty(), objection.orElseGet(() -> speaksFor(vm, host))));
+            Optional<Obstacle> objection = objections.apply(host);
+            candidates.add(new Candidate(
+                    host.id(), objection, objection.map(Obstacle::why).orElseGet(() -> speaksFor(vm, host))));
         }
         return candidates;
     }

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.StartWishes;
@@ -13,16 +14,14 @@ import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.WhatIf;
 import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Phase;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import io.drover.model.text.Summaries;
-import io.drover.model.text.Words;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,30 +38,43 @@ import java.util.Set;
 public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drains) {
     public static final Validation NONE = new Validation(Map.of(), Map.of());
 
-    /** What stands in the way. */
-    public enum Obstacle {
-        NONE,
-        /** The VM's own settings say so. */
-        WANTED,
-        /** The size of the cluster, its rules or its state, which an operator knows of. */
-        KNOWN,
-        /** Room, storage, a switch or something else that the other hosts lack. */
-        LACK
+    /** What an answer means to an operator. */
+    public enum Finding {
+        POSSIBLE,
+        /** The VM's own settings say that it does not fail over. */
+        OPTED_OUT,
+        /** The size of the cluster, its rules or its state forbid it. An operator knows of those. */
+        CLUSTER_FORBIDS,
+        /** The other hosts lack room, storage, a switch or something else. Nothing else tells an operator so. */
+        HOSTS_LACK
     }
 
     /**
      * One answer.
      *
      * @param target where a VM would go
-     * @param why empty if there is no obstacle
+     * @param obstacle empty if it is possible
      */
-    public record Outlook(Obstacle obstacle, Optional<NodeId> target, String why) {
-        private static Outlook not(Obstacle obstacle, String why) {
-            return new Outlook(obstacle, Optional.empty(), why);
+    public record Outlook(Finding finding, Optional<NodeId> target, Optional<Obstacle> obstacle) {
+        private static Outlook possible(Optional<NodeId> target) {
+            return new Outlook(Finding.POSSIBLE, target, Optional.empty());
+        }
+
+        private static Outlook not(Finding finding, Obstacle obstacle) {
+            return new Outlook(finding, Optional.empty(), Optional.of(obstacle));
+        }
+
+        private static Outlook forbidden(Obstacle obstacle) {
+            return not(Finding.CLUSTER_FORBIDS, obstacle);
         }
 
         public boolean isPossible() {
-            return obstacle == Obstacle.NONE;
+            return finding == Finding.POSSIBLE;
+        }
+
+        /** Returns the obstacle's sentence; empty if there is none. */
+        public String why() {
+            return obstacle.map(Obstacle::why).orElse("");
         }
     }
 
@@ -80,14 +92,14 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         Map<NodeId, Outlook> drains = new HashMap<>();
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
-                failovers.putAll(failovers(round, node.id(), losses.fatesOn(node.id())));
+                failovers.putAll(failovers(round, node.id(), losses.prospectsOn(node.id())));
                 drains.put(node.id(), drain(view, node, moves));
             }
         }
         return new Validation(failovers, drains);
     }
 
-    private static Map<VmId, Outlook> failovers(Round round, NodeId node, Map<VmId, WhatIf.Fate> fates) {
+    private static Map<VmId, Outlook> failovers(Round round, NodeId node, Map<VmId, WhatIf.Prospect> prospects) {
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
         List<VmRecord> vms = wanted(round.view(), node);
         Map<VmId, Outlook> alone = new HashMap<>();
@@ -97,7 +109,8 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                     obstacleOfVm(round.view(), vm)
                             .or(() -> waitingPartner(round, vm))
                             .or(() -> ofHost)
-                            .orElseGet(() -> afterLoss(Objects.requireNonNull(fates.get(vm.id())))));
+                            .orElseGet(() -> afterLoss(
+                                    round.view(), vm.spec(), Objects.requireNonNull(prospects.get(vm.id())))));
         }
         Map<VmId, Outlook> outlooks = new HashMap<>(alone);
         vms.stream()
@@ -116,26 +129,24 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
 
     private static Optional<Outlook> obstacleOfHost(Round round, NodeId node) {
         if (!round.isArmed()) {
-            return Optional.of(Outlook.not(Obstacle.KNOWN, "the cluster is disarmed"));
+            return Optional.of(Outlook.forbidden(Obstacles.disarmed()));
         }
         return QuorumView.survives(round.view(), Set.of(node))
                 ? Optional.empty()
-                : Optional.of(Outlook.not(Obstacle.KNOWN, "no quorum would be left without " + node));
+                : Optional.of(Outlook.forbidden(Obstacles.noQuorum(node)));
     }
 
     private static Optional<Outlook> obstacleOfVm(ClusterView view, VmRecord vm) {
         VmSpec spec = vm.spec();
         if (!spec.isProtected()) {
-            return Optional.of(Outlook.not(
-                    Obstacle.WANTED,
-                    spec.traits().pin().map(Tie::text).orElse("its care is " + Words.of(spec.care()))));
+            return Optional.of(Outlook.not(Finding.OPTED_OUT, Obstacles.notProtected(spec)));
         } else if (!spec.failsOver()) {
-            return Optional.of(Outlook.not(Obstacle.WANTED, "its priority says that it is not started by itself"));
+            return Optional.of(Outlook.not(Finding.OPTED_OUT, Obstacles.noAutoStart(vm.id())));
         } else if (spec.isUnleased()) {
-            return Optional.of(Outlook.not(Obstacle.KNOWN, "its host's lease does not cover it yet"));
+            return Optional.of(Outlook.forbidden(Obstacles.notUnderLease(vm.id())));
         }
         return vm.failed() || FailureHistory.areTooMany(vm, view)
-                ? Optional.of(Outlook.not(Obstacle.KNOWN, "it has used up its restarts"))
+                ? Optional.of(Outlook.forbidden(Obstacles.restartsUsedUp(vm.id())))
                 : Optional.empty();
     }
 
@@ -145,21 +156,18 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .flatMap(name -> round.vm(name).stream())
                 .filter(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other))
                 .findFirst()
-                .map(other ->
-                        Outlook.not(Obstacle.KNOWN, "a rule keeps it with " + other.id() + ", which has no host"));
+                .map(other -> Outlook.forbidden(Obstacles.partnerWaits(vm.id(), other.id())));
     }
 
-    private static Outlook afterLoss(WhatIf.Fate fate) {
-        return fate.rival()
-                .map(other -> Outlook.not(Obstacle.LACK, "its room may go to " + other + ", whose priority is higher"))
-                .orElseGet(() -> placed(fate));
-    }
-
-    private static Outlook placed(WhatIf.Fate fate) {
-        if (fate.choice() instanceof Choice.Nowhere nowhere) {
-            return Outlook.not(fate.isBound() ? Obstacle.KNOWN : Obstacle.LACK, nowhere.text());
+    private static Outlook afterLoss(ClusterView view, VmSpec vm, WhatIf.Prospect prospect) {
+        if (prospect.choice() instanceof Choice.Nowhere nowhere) {
+            return Outlook.not(
+                    prospect.isBound() ? Finding.CLUSTER_FORBIDS : Finding.HOSTS_LACK,
+                    Remedies.noHost(view, vm, nowhere));
         }
-        return new Outlook(Obstacle.NONE, Optional.of(((Choice.Chosen) fate.choice()).target()), "");
+        return prospect.rival()
+                .map(other -> Outlook.not(Finding.HOSTS_LACK, Obstacles.roomContested(vm.id(), other)))
+                .orElseGet(() -> Outlook.possible(Optional.of(((Choice.Chosen) prospect.choice()).target())));
     }
 
     /** A VM waits for one that it starts after, if that is waiting already or would be left without a host. */
@@ -173,7 +181,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                                 && neighbours.containsKey(other.id())
                                 && !neighbours.get(other.id()).isPossible())
                 .findFirst()
-                .map(other -> Outlook.not(Obstacle.KNOWN, "it starts after " + other.id() + ", which would not run"));
+                .map(other -> Outlook.forbidden(Obstacles.dependency(vm.id(), other.id())));
     }
 
     private static List<VmSpec> leaving(ClusterView view, NodeId node) {
@@ -187,24 +195,20 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
     private static Outlook drain(ClusterView view, NodeView node, WhatIf moves) {
         List<VmRecord> vms = wanted(view, node.id());
         if (!vms.isEmpty() && !NodeStates.isHeard(node, view.now())) {
-            return Outlook.not(Obstacle.KNOWN, "it is out of contact");
+            return Outlook.forbidden(Obstacles.outOfContact(node.id()));
         }
-        Map<VmId, WhatIf.Fate> fates = moves.fatesOn(node.id());
-        Map<String, List<VmId>> staying = new LinkedHashMap<>(OtherVms.left(view, node.id()));
-        staying.values().removeIf(List::isEmpty);
+        Map<VmId, WhatIf.Prospect> prospects = moves.prospectsOn(node.id());
+        List<Obstacle> staying = new ArrayList<>(OtherVms.left(view, node.id()));
         for (VmRecord vm : vms) {
-            WhatIf.Fate fate = fates.get(vm.id());
-            String why = fate == null ? vm.spec().whyNotLive() : placed(fate).why();
-            if (!why.isEmpty() && !vm.spec().isWatched()) {
-                staying.computeIfAbsent(why, unused -> new ArrayList<>()).add(vm.id());
+            WhatIf.Prospect prospect = prospects.get(vm.id());
+            if (prospect == null && !vm.spec().isWatched()) {
+                staying.add(Obstacles.notLive(vm.spec()));
+            } else if (prospect != null && prospect.choice() instanceof Choice.Nowhere nowhere) {
+                staying.add(Remedies.noHost(view, vm.spec(), nowhere));
             }
         }
-        List<String> reasons = staying.entrySet().stream()
-                .limit(Summaries.NAMES_LISTED)
-                .map(reason -> Summaries.names(reason.getValue()) + " would stay: " + reason.getKey())
-                .toList();
-        return reasons.isEmpty()
-                ? new Outlook(Obstacle.NONE, Optional.empty(), "")
-                : Outlook.not(Obstacle.LACK, String.join("; ", reasons));
+        return staying.isEmpty()
+                ? Outlook.possible(Optional.empty())
+                : Outlook.not(Finding.HOSTS_LACK, Obstacles.vmsStay(node.id(), staying));
     }
 }

@@ -2,19 +2,18 @@ package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.WindowsCluster;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Finds the VMs on a node that Drover does not move. A reboot of its host would stop them. */
 public final class OtherVms {
-    public static final String OUTSIDE = "it is not in the cluster";
-    public static final String WATCHED = "it is only watched";
 
     private OtherVms() {}
 
@@ -27,19 +26,14 @@ public final class OtherVms {
                 .toList();
     }
 
-    /** Returns all VMs that a drain leaves on a node, by the reason. */
-    public static Map<String, List<VmId>> left(ClusterView view, NodeId node) {
+    /** Returns the obstacle of each VM that a drain leaves on a node without trying to move it. */
+    public static List<Obstacle> left(ClusterView view, NodeId node) {
         Set<String> roles = roles(view, node);
-        Map<String, List<VmId>> left = new TreeMap<>();
-        left.put(OUTSIDE, outside(view, node));
-        left.put(
-                WATCHED,
-                view.vms().placedOn(node).stream()
-                        .filter(vm ->
-                                vm.spec().isWatched() && !roles.contains(vm.id().value()))
-                        .map(VmRecord::id)
-                        .toList());
-        return left;
+        Stream<VmId> watched = view.vms().placedOn(node).stream()
+                .filter(vm -> vm.spec().isWatched() && !roles.contains(vm.id().value()))
+                .map(VmRecord::id);
+        return Stream.concat(outside(view, node).stream().map(Obstacles::notClustered), watched.map(Obstacles::watched))
+                .toList();
     }
 
     /** Returns the names of the VMs that a Windows failover cluster has on a node. */

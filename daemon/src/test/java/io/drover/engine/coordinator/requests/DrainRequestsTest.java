@@ -37,7 +37,7 @@ class DrainRequestsTest {
         Plan plan = ((Verdict.Planned) verdict).plan();
         assertThat(plan.moves().stream().map(move -> move.vm() + " to " + move.target()))
                 .containsExactly("vm2 to hv3", "vm1 to hv2", "vm3 to hv3");
-        assertThat(plan.blocked().stream().map(blocked -> blocked.vm() + ": " + blocked.reason()))
+        assertThat(plan.blocked().stream().map(blocked -> blocked.vm().orElseThrow() + ": " + blocked.why()))
                 .containsExactly("vm5: it cannot move live");
         assertThat(cluster.operations()).isEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
@@ -61,9 +61,11 @@ class DrainRequestsTest {
                         .toList());
         assertThat(steps.stream()
                         .filter(step -> step.state() == StepState.FAILED)
-                        .map(step -> new Plan.Blocked(step.vm(), step.message(), step.remedy())))
+                        .map(step -> List.of(step.vm(), step.message(), step.remedy())))
                 .hasSize(1)
-                .isEqualTo(plan.blocked());
+                .isEqualTo(plan.blocked().stream()
+                        .map(left -> List.of(left.vm().orElseThrow(), left.why(), left.remedy()))
+                        .toList());
     }
 
     @Test

@@ -8,7 +8,6 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
-import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
@@ -20,6 +19,8 @@ import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
+import io.drover.model.Obstacle;
+import io.drover.model.ObstacleKind;
 import io.drover.model.OperationId;
 import io.drover.model.Phase;
 import io.drover.model.VmId;
@@ -221,9 +222,9 @@ class RandomPlansTest {
         List<PlanChecker.Veto> vetoes = PlanChecker.check(hosts, made);
         require(vetoes.isEmpty(), vetoes);
         moves += made.size();
-        for (Plan.Blocked left : planned.plan().blocked()) {
-            require(!left.remedy().isEmpty() && !left.remedy().equals(CheckedPlan.DISAGREEMENT), left);
-            if (!left.reason().equals("it cannot move live")) {
+        for (Obstacle left : planned.plan().blocked()) {
+            require(!left.remedy().isEmpty() && left.kind() != ObstacleKind.UNSOUND_PLAN, left);
+            if (left.kind() != ObstacleKind.NOT_LIVE) {
                 fitsNowhere(cluster, hosts, made, left, wanted);
                 blocked++;
             }
@@ -234,9 +235,9 @@ class RandomPlansTest {
             ClusterModel cluster,
             List<Host> hosts,
             List<PlanChecker.Move> made,
-            Plan.Blocked left,
+            Obstacle left,
             Optional<NodeId> wanted) {
-        VmRecord vm = cluster.vm(left.vm()).orElseThrow();
+        VmRecord vm = cluster.vm(left.vm().orElseThrow()).orElseThrow();
         NodeId source = vm.phase() instanceof Phase.Migrating migrating
                 ? migrating.target()
                 : vm.phase().node().orElseThrow();

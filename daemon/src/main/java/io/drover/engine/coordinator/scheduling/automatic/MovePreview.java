@@ -17,6 +17,8 @@ import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.VmId;
@@ -33,14 +35,12 @@ import java.util.function.UnaryOperator;
 /** Shows what a new operation would do, by the same choices that {@link MovePlanner} makes later. Single use. */
 public final class MovePreview {
 
-    private static final String OTHERS = "move or stop it in its hypervisor, or drain with --leave-others";
-
     private final Round round;
     private final Operation operation;
     private final List<Host> hosts;
     private final Map<VmId, NodeId> reserved = new HashMap<>();
     private final List<Plan.Move> moves = new ArrayList<>();
-    private final List<Plan.Blocked> blocked = new ArrayList<>();
+    private final List<Obstacle> blocked = new ArrayList<>();
 
     private MovePreview(Round round, Operation operation) {
         this.round = round;
@@ -75,23 +75,24 @@ public final class MovePreview {
 
     /** Says what happens to the VMs that cannot leave, and adds those that Drover does not move. */
     private Plan withOthers(Plan plan, NodeId node) {
-        List<Plan.Blocked> all = new ArrayList<>();
+        List<Obstacle> all = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-        for (Plan.Blocked vm : plan.blocked()) {
+        for (Obstacle obstacle : plan.blocked()) {
             if (operation.policy().immovable() == Immovable.FAIL) {
-                all.add(vm);
+                all.add(obstacle);
             } else {
-                notes.add(vm.vm() + " " + operation.policy().immovable().outcome(node) + ", because it cannot leave: "
-                        + vm.reason());
+                notes.add(obstacle.vm().orElseThrow() + " "
+                        + operation.policy().immovable().outcome(node) + ", because it cannot leave: "
+                        + obstacle.why());
             }
         }
-        OtherVms.left(round.view(), node).forEach((why, vms) -> {
-            if (operation.mindsOthers()) {
-                vms.forEach(vm -> all.add(new Plan.Blocked(vm, why, OTHERS)));
-            } else if (!vms.isEmpty()) {
-                notes.add("staying: " + Summaries.names(vms) + " (" + why + ")");
-            }
-        });
+        List<Obstacle> others = OtherVms.left(round.view(), node);
+        if (operation.mindsOthers()) {
+            all.addAll(others);
+        } else {
+            Obstacles.vmsByReason(others)
+                    .forEach((why, vms) -> notes.add("staying: " + Summaries.names(vms) + " (" + why + ")"));
+        }
         round.view()
                 .node(node)
                 .flatMap(NodeView::report)
@@ -120,11 +121,12 @@ public final class MovePreview {
     }
 
     private void add(OperationStep step) {
+        VmRecord vm = round.vm(step.vm()).orElseThrow();
         if (step.state().isFinal()) {
-            blocked.add(new Plan.Blocked(step.vm(), step.message(), step.remedy()));
+            // Nothing else ends a step before its operation has begun.
+            blocked.add(Obstacles.notLive(vm.spec()));
             return;
         }
-        VmRecord vm = round.vm(step.vm()).orElseThrow();
         NodeId source = step.source().orElseThrow();
         MovePlanner.Decision decision = MovePlanner.heldByGroup(round, operation, vm, source)
                 .orElseGet(() -> MovePlanner.choose(
@@ -140,7 +142,7 @@ public final class MovePreview {
                     vm.spec().memory(),
                     target.why() + files(step, vm) + warning(step, vm, source, target.node())));
         } else if (decision instanceof MovePlanner.Blocked waits) {
-            blocked.add(new Plan.Blocked(vm.id(), waits.reason(), waits.remedy()));
+            blocked.add(waits.obstacle());
         }
     }
 

@@ -15,6 +15,8 @@ import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.OutsideAct;
@@ -160,12 +162,10 @@ public final class MoveSteps {
             return step.ended(end, now, "it is off", "", Optional.empty());
         }
         if (!(vm.phase() instanceof Phase.Placed placed)) {
-            return step.waitingFor("waiting for the move that is under way", remedy(vm));
+            return round.holdUp(operation, step, Obstacles.moving(vm.id()));
         }
         if (vm.storageMove().isPresent() && !StorageSteps.isAsked(operation, vm)) {
-            return step.waitingFor(
-                    "waiting for its storage migration to end",
-                    "drover vm cancel " + vm.id().argument());
+            return round.holdUp(operation, step, Obstacles.movingFiles(vm.id()));
         }
         boolean isStorageOnly = StorageSteps.isMeant(step, placed.owner(), wanted);
         Optional<String> there = isStorageOnly ? Optional.empty() : isThere(operation, step, placed, wanted);
@@ -173,20 +173,20 @@ public final class MoveSteps {
             return step.ended(StepState.DONE, now, there.get(), "", Optional.empty());
         }
         if (vm.spec().isWatched()) {
-            return step.ended(StepState.CANCELLED, now, vm.spec().whyNotLive(), remedy(vm), Optional.empty());
+            return step.ended(
+                    StepState.CANCELLED, now, Obstacles.notLive(vm.spec()).why(), remedy(vm), Optional.empty());
         }
         Optional<String> busy = busyWith(round, vm.id());
         if (busy.isPresent()) {
-            return step.waitingFor("waiting for " + busy.get(), remedy(vm));
+            return round.holdUp(operation, step, Obstacles.busy(vm.id(), busy.get()));
         }
         if (!Reports.isHeard(round.view(), placed.owner())) {
-            return step.waitingFor("waiting for contact with " + placed.owner(), "drover node show " + placed.owner());
+            return round.holdUp(operation, step, Obstacles.ownerOutOfContact(vm.id(), placed.owner()));
         }
         boolean stops = vm.desired() == DesiredState.OFF
                 || (step.kind() == MoveKind.LIVE && vm.stopRequest().isPresent());
         if (stops) {
-            return step.waitingFor(
-                    "waiting for it to shut down", "drover vm stop " + vm.id().argument() + " --off");
+            return round.holdUp(operation, step, Obstacles.shuttingDown(vm.id()));
         }
         if (isStorageOnly) {
             return StorageSteps.start(round, operation, step, vm, placed);
@@ -232,11 +232,10 @@ public final class MoveSteps {
             return RestartSteps.start(round, operation, step.by(MoveKind.RESTART), vm, placed);
         }
         if (!runs || !isAdopted(round, placed)) {
-            return vm.has(OutsideAct.Kind.SAVED)
-                    ? step.waitingFor(
-                            "waiting for whoever saved it",
-                            "drover vm start " + vm.id().argument())
-                    : step.waitingFor("waiting for " + owner + " to report it running", remedy(vm));
+            Obstacle obstacle = vm.has(OutsideAct.Kind.SAVED)
+                    ? Obstacles.savedByOthers(vm.id())
+                    : Obstacles.notReported(vm.id(), owner);
+            return round.holdUp(operation, step, obstacle);
         }
         if (operation.isAutomatic() && LostInMigration.isRecent(round.view(), vm)) {
             return LostInMigration.refuse(round, operation, step, vm, placed);
@@ -315,7 +314,7 @@ public final class MoveSteps {
         // A restart needs no slot, but it may need the memory freed by the moves in those slots.
         return MovePlanner.next(round, operation, step.by(MoveKind.LIVE), vm.get(), owner)
                         instanceof MovePlanner.Blocked blocked
-                && blocked.obstacle() == MovePlanner.Obstacle.SLOT;
+                && blocked.obstacle().kind().isQueue();
     }
 
     private static boolean moves(Round round, VmRecord vm) {

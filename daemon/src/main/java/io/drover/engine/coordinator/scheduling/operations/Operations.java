@@ -12,6 +12,7 @@ import io.drover.model.DrainStatus;
 import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
@@ -84,13 +85,13 @@ public final class Operations {
         }
         current = current.mapSteps(step -> settle(round, operation, step));
         if (current.isPastDeadline(round.view().now())) {
-            current = giveUp(round, current, "the deadline passed");
+            current = giveUp(round, current, "the deadline passed", OperationResults.LONGER_DEADLINE);
         } else if (current.cancelRequested()) {
             current = cancelWaiting(round, current);
         } else {
             current = begin(round, current);
             if (isStuck(round, current)) {
-                current = giveUp(round, current, "");
+                current = giveUp(round, current, "", "drover op show " + operation.id());
             }
             current = KeptSteps.begin(round, current);
         }
@@ -167,8 +168,7 @@ public final class Operations {
     }
 
     /** Fails waiting steps with their wait reason. Cancels running steps and waits for them. */
-    private static Operation giveUp(Round round, Operation operation, String why) {
-        String remedy = why.isEmpty() ? "drover op show " + operation.id() : OperationResults.LONGER_DEADLINE;
+    private static Operation giveUp(Round round, Operation operation, String why, String remedy) {
         return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
                 return step.ended(
@@ -249,7 +249,7 @@ public final class Operations {
             NodeId node = operation.node().orElseThrow();
             staying.put(ClusterView.TOO_OLD, unreadable(round.view(), node));
             if (operation.mindsOthers()) {
-                staying.putAll(OtherVms.left(round.view(), node));
+                staying.putAll(Obstacles.vmsByReason(OtherVms.left(round.view(), node)));
             }
         }
         Operation ended =

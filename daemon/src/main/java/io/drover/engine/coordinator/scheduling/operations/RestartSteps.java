@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.ObstacleKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -97,7 +98,7 @@ public final class RestartSteps {
             NodeId owner,
             MovePlanner.Blocked blocked) {
         Duration waited = Duration.between(operation.createdAt(), round.view().now());
-        if (blocked.obstacle() == MovePlanner.Obstacle.CAPACITY
+        if (blocked.obstacle().kind() == ObstacleKind.NO_HOST
                 && operation.isForShutdown()
                 && waited.compareTo(Operation.IDLE_LIMIT) >= 0) {
             return shutDown(
@@ -107,9 +108,9 @@ public final class RestartSteps {
                     vm,
                     owner,
                     StepState.FAILED,
-                    "no other node can hold it: " + blocked.reason());
+                    "no other node can hold it: " + blocked.obstacle().why());
         }
-        return blocked.applyTo(step);
+        return round.holdUp(operation, step, blocked.obstacle());
     }
 
     /** Shuts the VM down with its host. */

@@ -6,6 +6,8 @@ import io.drover.engine.placement.PlanChecker;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.RuleScope;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
@@ -14,14 +16,11 @@ import java.util.Optional;
 
 /** Passes plans through the independent checker before they are used. */
 public final class CheckedPlan {
-    /** The remedy shown to an operator when the checker rejects a plan. */
-    public static final String DISAGREEMENT =
-            "this is a bug in Drover: report it with the output of 'drover status -o json'";
 
     private CheckedPlan() {}
 
     /** Returns the plan, with vetoed moves shown as blocked. */
-    public static Plan of(Round round, List<Plan.Move> moves, List<Plan.Blocked> blocked) {
+    public static Plan of(Round round, List<Plan.Move> moves, List<Obstacle> blocked) {
         List<PlanChecker.Move> intended = moves.stream()
                 .map(move ->
                         new PlanChecker.Move(round.vm(move.vm()).orElseThrow().spec(), move.source(), move.target()))
@@ -31,19 +30,19 @@ public final class CheckedPlan {
             return new Plan(moves, blocked);
         }
         List<Plan.Move> sound = new ArrayList<>();
-        List<Plan.Blocked> all = new ArrayList<>(blocked);
+        List<Obstacle> all = new ArrayList<>(blocked);
         for (int i = 0; i < moves.size(); i++) {
             PlanChecker.Move move = intended.get(i);
             if (vetoes.stream().noneMatch(veto -> veto.move().equals(move))) {
                 sound.add(moves.get(i));
             }
         }
-        vetoes.forEach(veto -> all.add(new Plan.Blocked(veto.move().vm().id(), veto.why(), DISAGREEMENT)));
+        vetoes.forEach(veto -> all.add(obstacle(veto)));
         return new Plan(sound, all);
     }
 
     /** Returns the checker's objection to a single move. For a group, it sees only the first of the moves. */
-    static Optional<String> veto(Round round, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
+    static Optional<Obstacle> veto(Round round, List<Host> hosts, VmRecord vm, NodeId source, NodeId target) {
         List<AffinityRule> rules = round.view().settings().rules().stream()
                 .filter(rule -> rule.kind() == AffinityRule.Kind.SEPARATE || rule.scope() != RuleScope.HOST)
                 .toList();
@@ -53,7 +52,7 @@ public final class CheckedPlan {
                         rules,
                         round.view().settings().placement().racks())
                 .stream()
-                .map(PlanChecker.Veto::why)
+                .map(CheckedPlan::obstacle)
                 .findFirst();
     }
 
@@ -61,5 +60,9 @@ public final class CheckedPlan {
         ClusterSettings settings = round.view().settings();
         return PlanChecker.check(
                 hosts, moves, settings.rules(), settings.placement().racks());
+    }
+
+    private static Obstacle obstacle(PlanChecker.Veto veto) {
+        return Obstacles.unsoundPlan(veto.move().vm().id(), veto.move().target(), veto.why());
     }
 }

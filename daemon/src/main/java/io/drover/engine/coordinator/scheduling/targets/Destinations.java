@@ -13,6 +13,8 @@ import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -94,10 +96,10 @@ public final class Destinations {
     private static List<Host> besides(Round round, List<Host> hosts, VmRecord vm, Map<NodeId, VmId> anchors) {
         Map.Entry<NodeId, VmId> one =
                 anchors.entrySet().stream().min(Map.Entry.comparingByKey()).orElseThrow();
-        String why = "is not " + one.getKey() + ", where " + one.getValue() + " is, with which rule '"
-                + round.affinity().groupRule(vm.id(), one.getValue()) + "' keeps it together";
+        Obstacle away = Obstacles.awayFromGroup(
+                round.affinity().groupRule(vm.id(), one.getValue()), one.getValue(), one.getKey());
         return hosts.stream()
-                .map(host -> anchors.containsKey(host.id()) ? host : host.closedFor(why))
+                .map(host -> anchors.containsKey(host.id()) ? host : host.closedBy(away))
                 .toList();
     }
 
@@ -197,7 +199,7 @@ public final class Destinations {
     }
 
     /** Returns why a VM cannot leave its node without splitting its group, or empty if it can. */
-    static Optional<String> tied(Round round, VmRecord vm, NodeId source, boolean force) {
+    static Optional<Obstacle> tied(Round round, VmRecord vm, NodeId source, boolean force) {
         if (force || !round.affinity().isGrouped(vm.id())) {
             return Optional.empty();
         }
@@ -206,7 +208,7 @@ public final class Destinations {
                         && !member.spec().leavesLive()
                         && member.phase() instanceof Phase.Placed placed
                         && placed.owner().equals(source))
-                .map(member -> "it belongs with " + member.id() + ", which cannot move live")
+                .map(member -> Obstacles.partnerStays(vm.id(), member.id()))
                 .findFirst();
     }
 

@@ -7,6 +7,8 @@ import io.drover.engine.placement.Host;
 import io.drover.model.GuestReport;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
@@ -80,13 +82,13 @@ public final class Links {
     }
 
     /** Returns why the migration should wait for others to end, or empty if it may begin. */
-    Optional<String> hindrance(NodeId target) {
+    Optional<Obstacle> hindrance(NodeId target) {
         if (flows.isEmpty()) {
             return Optional.empty();
         }
         for (Rack rack : policy.racks().uplinks(source, target)) {
             if (isFull(rack)) {
-                return Optional.of(full(rack));
+                return Optional.of(Obstacles.uplinkFull(rack));
             }
         }
         // At less than twice its dirty rate, a guest is sent more than twice.
@@ -96,12 +98,12 @@ public final class Links {
                 .max();
         long rate = rate(target);
         return busiest.isPresent() && rate < limit && rate / 2 < busiest.getAsLong()
-                ? Optional.of("a VM that changes its memory quickly needs the link to itself")
+                ? Optional.of(Obstacles.linkNeededAlone())
                 : Optional.empty();
     }
 
     /** Returns why no migration can leave the source's rack now, if no other host in it is open. */
-    Optional<String> blockade(List<Host> hosts) {
+    Optional<Obstacle> blockade(List<Host> hosts) {
         return policy.racks()
                 .rackOf(source)
                 .filter(rack -> rack.uplink() > 0 && isFull(rack))
@@ -109,11 +111,7 @@ public final class Links {
                         .noneMatch(host -> host.closed().isEmpty()
                                 && !host.id().equals(source)
                                 && rack.nodes().contains(host.id())))
-                .map(Links::full);
-    }
-
-    private static String full(Rack rack) {
-        return "the uplink of rack " + rack.name() + " is full";
+                .map(Obstacles::uplinkFull);
     }
 
     /** One sender more than fills an uplink covers the gaps. Any further ones would slow the node that ends last. */

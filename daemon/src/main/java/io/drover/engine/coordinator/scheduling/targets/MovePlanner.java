@@ -14,13 +14,14 @@ import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.StepState;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -46,7 +47,6 @@ import java.util.stream.Stream;
  * retry.
  */
 public final class MovePlanner {
-    private static final String NO_SLOT = "wait for other moves to end, or cancel one";
 
     private MovePlanner() {}
 
@@ -57,27 +57,7 @@ public final class MovePlanner {
     public record Target(NodeId node, String why) implements Decision {}
 
     /** The VM has to wait. */
-    public record Blocked(Obstacle obstacle, String reason, String remedy) implements Decision {
-        /** Records the reason in the step, for status output. */
-        public OperationStep applyTo(OperationStep step) {
-            return step.waitingFor(obstacle.prefix + ": " + reason, remedy);
-        }
-    }
-
-    /** What keeps a VM from moving. */
-    public enum Obstacle {
-        GROUP("waiting for its group"),
-        CAPACITY("waiting for capacity"),
-        ROOM("waiting for capacity"),
-        SLOT("waiting for a slot"),
-        VETO("waiting: the plan is not sound");
-
-        private final String prefix;
-
-        Obstacle(String prefix) {
-            this.prefix = prefix;
-        }
-    }
+    public record Blocked(Obstacle obstacle) implements Decision {}
 
     /** Decides whether a waiting step can begin now, and with which target. */
     public static Decision next(Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
@@ -90,7 +70,7 @@ public final class MovePlanner {
     public static Optional<Decision> heldByGroup(Round round, Operation operation, VmRecord vm, NodeId source) {
         return operation.emptiesNode()
                 ? Destinations.tied(round, vm, source, operation.policy().force())
-                        .map(why -> new Blocked(Obstacle.GROUP, why, "drain with --force, or stop that VM"))
+                        .map(Blocked::new)
                 : Optional.empty();
     }
 
@@ -116,13 +96,12 @@ public final class MovePlanner {
             return new Target(there.target(), operation.target().isPresent() ? there.why() : Destinations.RESERVED);
         }
         if (reserved.isPresent() && isRoomComing(round, vm.id())) {
-            return new Blocked(
-                    Obstacle.ROOM, "other VMs are moving to make room on " + reserved.get(), "drover op list");
+            return new Blocked(Obstacles.roomComing(vm.id(), reserved.get()));
         }
         Choice choice = Destinations.toMove(
                 round, hosts, vm, source, Destinations.refusedBy(round, operation, step), wanted(operation, step));
         if (choice instanceof Choice.Nowhere nowhere) {
-            return new Blocked(Obstacle.CAPACITY, nowhere.text(), Remedies.of(round.view(), vm.spec(), nowhere));
+            return new Blocked(Remedies.noHost(round.view(), vm.spec(), nowhere));
         }
         Choice.Chosen chosen = (Choice.Chosen) choice;
         return new Target(chosen.target(), chosen.why());
@@ -142,18 +121,18 @@ public final class MovePlanner {
             Round round, Operation operation, OperationStep step, VmRecord vm, NodeId source) {
         ClusterSettings settings = round.view().settings();
         if (round.migrations() >= settings.migrationsPerCluster()) {
-            return noSlot(settings.migrationsPerCluster(), "in the cluster");
+            return new Blocked(Obstacles.noSlotInCluster(settings.migrationsPerCluster()));
         }
         if (!round.hasSlot(source)) {
-            return noSlot(settings.migrationsPerNode(), "on " + source);
+            return new Blocked(Obstacles.noSlot(settings.migrationsPerNode(), source));
         }
         if (round.migrationsOf(source) > 0 && settings.migrationsPerCluster() - round.migrations() <= unserved(round)) {
-            return new Blocked(Obstacle.SLOT, "the cluster's last slots are kept for other nodes", NO_SLOT);
+            return new Blocked(Obstacles.slotsKept());
         }
         List<Host> hosts = round.hosts();
         Links links = new Links(round, vm, source);
         return links.blockade(hosts)
-                .<Decision>map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
+                .<Decision>map(Blocked::new)
                 .orElseGet(() -> chooseReady(round, links, operation, step, vm, source));
     }
 
@@ -176,14 +155,13 @@ public final class MovePlanner {
                 && links.hindrance(node).isEmpty();
         Optional<Target> ready = among(round, hosts, isReady, operation, step, source);
         if (ready.isEmpty()) {
-            return links.hindrance(best.node())
-                    .map(why -> new Blocked(Obstacle.SLOT, why, NO_SLOT))
-                    .orElseGet(() -> noSlot(round.view().settings().migrationsPerNode(), "on " + best.node()));
+            int slots = round.view().settings().migrationsPerNode();
+            return new Blocked(links.hindrance(best.node()).orElseGet(() -> Obstacles.noSlot(slots, best.node())));
         }
         Target target = ready.get();
         // Bandwidth is worth more than an even spread, but less than anything that was asked for.
         if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
-            Function<Host, Optional<String>> objections =
+            Function<Host, Optional<Obstacle>> objections =
                     Placement.objections(moving(vm.spec(), step), hosts, round.affinity());
             HealthLevel health = hosts.stream()
                     .filter(host -> host.id().equals(ready.get().node()))
@@ -204,7 +182,7 @@ public final class MovePlanner {
             }
         }
         return CheckedPlan.veto(round, hosts, vm, source, target.node())
-                .<Decision>map(why -> new Blocked(Obstacle.VETO, why, CheckedPlan.DISAGREEMENT))
+                .<Decision>map(Blocked::new)
                 .orElse(target);
     }
 
@@ -236,10 +214,6 @@ public final class MovePlanner {
                 .filter(node ->
                         round.migrationsOf(node) == 0 && !round.vms().on(node).isEmpty())
                 .count();
-    }
-
-    private static Blocked noSlot(int slots, String where) {
-        return new Blocked(Obstacle.SLOT, slots + " of " + slots + " " + where + " are in use", NO_SLOT);
     }
 
     /** Returns the only node that a step may move its VM to, or empty for any. */
@@ -320,20 +294,9 @@ public final class MovePlanner {
                 && vm.spec().traits().pin().isEmpty()) {
             return OperationStep.queued(vm.id(), MoveKind.RESTART, source);
         }
+        Obstacle notLive = Obstacles.notLive(vm.spec());
         return OperationStep.waiting(vm.id(), MoveKind.RESTART, source, "")
-                .ended(
-                        StepState.FAILED,
-                        view.now(),
-                        vm.spec().whyNotLive(),
-                        remedyIfNotLive(vm.spec()),
-                        Optional.empty());
-    }
-
-    private static String remedyIfNotLive(VmSpec vm) {
-        return vm.traits()
-                .pin()
-                .map(tie -> tie == Tie.LOCAL_FILES ? Tie.WITH_FILES : "drain with --immovable, or stop it")
-                .orElse("drain with --force to restart it elsewhere, or with --immovable to keep it here");
+                .ended(StepState.FAILED, view.now(), notLive.why(), notLive.remedy(), Optional.empty());
     }
 
     /** Returns the steps for the VMs that fail back to a node, in order. */

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
 import io.drover.model.VmId;
 import java.util.List;
 
@@ -9,10 +10,10 @@ import java.util.List;
  * What an operation is about to do.
  *
  * @param moves in the order they are tried
- * @param blocked the VMs that cannot move
+ * @param blocked the obstacle of each VM that cannot move; each names its VM
  * @param notes what else the operator should know, one sentence each
  */
-public record Plan(List<Move> moves, List<Blocked> blocked, List<String> notes) {
+public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes) {
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
     public Plan {
@@ -22,7 +23,7 @@ public record Plan(List<Move> moves, List<Blocked> blocked, List<String> notes) 
     }
 
     /** Creates a plan without notes. */
-    public Plan(List<Move> moves, List<Blocked> blocked) {
+    public Plan(List<Move> moves, List<Obstacle> blocked) {
         this(moves, blocked, List.of());
     }
 
@@ -37,7 +38,4 @@ public record Plan(List<Move> moves, List<Blocked> blocked, List<String> notes) 
      * @param why the reason for choosing this target
      */
     public record Move(VmId vm, MoveKind kind, NodeId source, NodeId target, long memory, String why) {}
-
-    /** A VM that cannot be moved, with the reason and a suggested remedy. */
-    public record Blocked(VmId vm, String reason, String remedy) {}
 }
