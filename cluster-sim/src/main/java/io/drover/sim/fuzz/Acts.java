@@ -19,6 +19,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Function;
 
 /** Turns troubles into actions: usually a fault, followed by its repair a while later. */
@@ -239,8 +240,8 @@ final class Acts {
                 ? List.of(at(at, power.apply(false)), at(at + chance.length(), power.apply(true)))
                 : chance.pair(
                         at,
-                        new Act.Partition(
-                                List.of(Set.copyOf(room), Set.copyOf(nodes.subList(0, nodes.size() - room.size())))),
+                        new Act.Partition(List.of(
+                                new TreeSet<>(room), new TreeSet<>(nodes.subList(0, nodes.size() - room.size())))),
                         new Act.Heal());
     }
 
