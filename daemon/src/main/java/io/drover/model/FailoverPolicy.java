@@ -8,8 +8,6 @@ import java.util.Optional;
 /**
  * The cluster's automatic actions and their limits.
  *
- * @param armed whether automatic actions are enabled; a disarmed cluster does not fence, start, restart or move
- *     anything unless asked
  * @param armedAgainAt when a disarmed cluster rearms itself; if empty, only on request
  * @param disarmReason why it was disarmed; empty while armed
  * @param failback applies to VMs that are set to {@link FailbackMode#POLICY}. {@code IMMEDIATE} returns them at once,
@@ -18,7 +16,7 @@ import java.util.Optional;
  */
 @RecordBuilder
 public record FailoverPolicy(
-        boolean armed,
+        Mode mode,
         Optional<Instant> armedAgainAt,
         String disarmReason,
 
@@ -51,27 +49,49 @@ public record FailoverPolicy(
 
         long acceptedEpoch) {
 
+    /** Whether the cluster acts by itself. Unless it is armed, it fences, starts and moves only when asked. */
+    public enum Mode {
+        /** Automatic action is on. */
+        ARMED,
+
+        /** Somebody has turned it off for planned work. */
+        DISARMED,
+
+        /** The cluster has turned it off because records were lost. Only arming ends this. */
+        SAFE_MODE
+    }
+
     /** A start that takes longer loses its slot, so that a hung start cannot block others forever. */
     public static final Duration START_TIMEOUT = Duration.ofSeconds(60);
 
     public static final SettingTable<FailoverPolicy> SETTINGS = new SettingTable<>(FailoverPolicy.class, "failover.");
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
-    public static final FailoverPolicy DEFAULTS = SETTINGS.defaults(true, Optional.empty(), "", 0L);
+    public static final FailoverPolicy DEFAULTS = SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L);
+
+    /** Returns whether the record says armed. {@link #isArmed} also knows when a disarming has run out. */
+    public boolean armed() {
+        return mode == Mode.ARMED;
+    }
 
     /** Returns whether automatic actions are enabled at the given time. */
     public boolean isArmed(Instant now) {
-        return armed || armedAgainAt.filter(at -> !now.isBefore(at)).isPresent();
+        return armed() || armedAgainAt.filter(at -> !now.isBefore(at)).isPresent();
     }
 
     /** Returns an armed copy. */
     public FailoverPolicy rearmed() {
-        return with(true, Optional.empty(), "");
+        return with(Mode.ARMED, Optional.empty(), "");
     }
 
     /** Returns a copy that is disarmed until the given time or until rearmed. */
     public FailoverPolicy disarmed(Optional<Instant> until, String reason) {
-        return with(false, until, reason);
+        return with(Mode.DISARMED, until, reason);
+    }
+
+    /** Returns a copy in safe mode. */
+    public FailoverPolicy inSafeMode(String reason) {
+        return with(Mode.SAFE_MODE, Optional.empty(), reason);
     }
 
     /** Returns a copy that accepts the records even though nodes have seen this epoch. */
@@ -79,9 +99,9 @@ public record FailoverPolicy(
         return FailoverPolicyBuilder.builder(this).acceptedEpoch(epoch).build();
     }
 
-    private FailoverPolicy with(boolean armed, Optional<Instant> until, String reason) {
+    private FailoverPolicy with(Mode mode, Optional<Instant> until, String reason) {
         return FailoverPolicyBuilder.builder(this)
-                .armed(armed)
+                .mode(mode)
                 .armedAgainAt(until)
                 .disarmReason(reason)
                 .build();

@@ -12,6 +12,8 @@ import java.util.regex.Pattern;
  * The patterns describe those releases, so they stay as they are when a message is reworded. Pure.
  */
 public final class OlderSentences {
+    private static final String SAFE_MODE = "safe mode: the records are older than ";
+
     /** A group in a pattern is the VM's host. */
     private static final List<Beginning<EventKind>> EVENTS = List.of(
             new Beginning<>(EventKind.NODE_ISOLATED, "\\w+ -> Isolated"),
@@ -67,6 +69,11 @@ public final class OlderSentences {
     /** Returns the cause in the message of a VM's status, as far as any program went by it. */
     public static Cause cause(String message) {
         return message.startsWith("waiting for capacity") ? Cause.NO_CAPACITY : Cause.NONE;
+    }
+
+    /** Returns whether the cluster gave this reason when it disarmed itself. */
+    public static boolean isSafeMode(String disarmReason) {
+        return disarmReason.startsWith(SAFE_MODE);
     }
 
     private static Optional<NodeId> node(String name) {

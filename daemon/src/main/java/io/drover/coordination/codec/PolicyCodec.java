@@ -5,6 +5,7 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import io.drover.model.VoterPath;
@@ -48,6 +49,11 @@ public final class PolicyCodec {
                 .setDisarmed(!policy.armed())
                 .setDisarmReason(policy.disarmReason())
                 .setAcceptedEpoch(policy.acceptedEpoch());
+        if (!policy.armed()) {
+            message.getDisarmingBuilder()
+                    .setSafeMode(policy.mode() == FailoverPolicy.Mode.SAFE_MODE)
+                    .setReason(policy.disarmReason());
+        }
         policy.armedAgainAt().map(Times::toProto).ifPresent(message::setArmedAgainAt);
         return FAILOVER.write(FailoverPolicy.SETTINGS.values(policy), message).build();
     }
@@ -55,7 +61,7 @@ public final class PolicyCodec {
     public static FailoverPolicy fromProto(io.drover.proto.v1.FailoverPolicy message) {
         return FailoverPolicyBuilder.builder(
                         FailoverPolicy.SETTINGS.with(FailoverPolicy.DEFAULTS, FAILOVER.read(message)))
-                .armed(!message.getDisarmed())
+                .mode(mode(message))
                 .armedAgainAt(
                         message.hasArmedAgainAt()
                                 ? Optional.of(Times.fromProto(message.getArmedAgainAt()))
@@ -63,6 +69,18 @@ public final class PolicyCodec {
                 .disarmReason(message.getDisarmReason())
                 .acceptedEpoch(message.getAcceptedEpoch())
                 .build();
+    }
+
+    private static FailoverPolicy.Mode mode(io.drover.proto.v1.FailoverPolicy message) {
+        if (!message.getDisarmed()) {
+            return FailoverPolicy.Mode.ARMED;
+        }
+        // An earlier release carries the field along without knowing it, also when it arms or disarms.
+        boolean isCurrent =
+                message.hasDisarming() && message.getDisarming().getReason().equals(message.getDisarmReason());
+        boolean isSafeMode =
+                isCurrent ? message.getDisarming().getSafeMode() : OlderSentences.isSafeMode(message.getDisarmReason());
+        return isSafeMode ? FailoverPolicy.Mode.SAFE_MODE : FailoverPolicy.Mode.DISARMED;
     }
 
     public static io.drover.proto.v1.AffinityRule toProto(AffinityRule rule) {

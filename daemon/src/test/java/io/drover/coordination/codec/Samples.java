@@ -227,7 +227,7 @@ final class Samples {
                         Duration.ofMillis(20),
                         200))
                 .failover(new FailoverPolicy(
-                                false,
+                                FailoverPolicy.Mode.SAFE_MODE,
                                 Optional.of(AT),
                                 "new switches",
                                 FailbackMode.IMMEDIATE,

@@ -40,7 +40,7 @@ public final class SafeMode {
         boolean isLengthLost = view.vms().isEmpty() && settings.lease().equals(LeaseTerms.UNSTORED);
         round.put(
                 (isLengthLost ? settings.withLease(LeaseTerms.DEFAULTS) : settings)
-                        .withFailover(policy.disarmed(Optional.empty(), why)),
+                        .withFailover(policy.inSafeMode(why)),
                 Reason.of(Severity.ERROR, EventKind.SAFE_MODE, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }

@@ -47,9 +47,19 @@ public final class Arming {
                     "the cluster is not disarmed",
                     "for: it is no time at all (expected: more than 0s)"));
         }
+        FailoverPolicy policy = view.settings().failover();
+        if (policy.mode() == FailoverPolicy.Mode.SAFE_MODE) {
+            // Planned work must neither hide the loss of records nor set a time at which it is forgotten.
+            return changed(
+                    view,
+                    request.context(),
+                    policy,
+                    Severity.WARNING,
+                    "stays in safe mode, and so disarmed, until it is restored or armed"
+                            + Verdicts.because(request.context()));
+        }
         Optional<Instant> until = length.map(view.now()::plus);
-        FailoverPolicy next =
-                view.settings().failover().disarmed(until, request.context().reason());
+        FailoverPolicy next = policy.disarmed(until, request.context().reason());
         String reason = request.context().reason();
         return changed(
                 view,

@@ -10,6 +10,8 @@ import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Phase;
 import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class SafeModeTest {
@@ -35,6 +37,22 @@ class SafeModeTest {
 
         assertThat(policy(cluster).armed()).isTrue();
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Placed.class);
+    }
+
+    @Test
+    void disarmingNeitherBeginsNorEndsSafeMode() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1);
+        Request.Context work = new Request.Context("admin", "safe mode for the switch firmware", false, "");
+        cluster.ask(new Request.Disarm(work, Optional.empty()));
+        assertThat(policy(cluster).mode()).isEqualTo(FailoverPolicy.Mode.DISARMED);
+
+        cluster.ask(new Request.Arm(Requests.ADMIN));
+        cluster.host("hv2").remembersOtherRecords();
+        FailoverPolicy safe = policy(cluster.ticks(2));
+        cluster.ask(new Request.Disarm(work, Optional.of(Duration.ofHours(1))));
+
+        assertThat(safe.mode()).isEqualTo(FailoverPolicy.Mode.SAFE_MODE);
+        assertThat(policy(cluster)).isEqualTo(safe);
     }
 
     @Test
