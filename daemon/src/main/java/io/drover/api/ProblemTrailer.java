@@ -40,17 +40,23 @@ public final class ProblemTrailer {
 
     /** The error that a client gets for a problem. */
     public static StatusRuntimeException toStatus(RequestError problem) {
-        Metadata trailers = new Metadata();
-        trailers.put(KEY, toProto(problem));
         return status(problem.kind())
                 .withDescription(problem.what() + ": " + problem.why())
-                .asRuntimeException(trailers);
+                .asRuntimeException(trailers(problem));
+    }
+
+    /** Returns the trailers that carry a problem. */
+    public static Metadata trailers(RequestError problem) {
+        Metadata trailers = new Metadata();
+        trailers.put(KEY, toProto(problem));
+        return trailers;
     }
 
     /** Returns a problem as clients get it. */
     public static io.drover.proto.v1.Problem toProto(RequestError problem) {
         return io.drover.proto.v1.Problem.newBuilder()
                 .setKind(Enums.PROBLEM_KIND.toProto(problem.kind()))
+                .setCode(problem.code().label())
                 .setWhat(problem.what())
                 .setWhy(problem.why())
                 .addAllRemedies(problem.remedies())

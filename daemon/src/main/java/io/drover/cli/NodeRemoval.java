@@ -7,6 +7,7 @@ import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.RefusalCode;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainNodeRequest;
@@ -141,7 +142,7 @@ final class NodeRemoval {
             client.write(stub -> stub.removeVoter(request));
             return true;
         } catch (CommandException e) {
-            if (e.why().equals("it is not a voter") || e.why().startsWith("it does so in the place of another")) {
+            if (e.refusal() == RefusalCode.NOT_A_VOTER) {
                 return false;
             }
             throw e;
@@ -215,7 +216,7 @@ final class NodeRemoval {
                     .forEach(program::note);
         } catch (CommandException e) {
             // Whoever revokes their own certificate is refused the answer.
-            if (e.code() != ExitCode.REFUSED || !String.valueOf(e.getMessage()).contains("is revoked")) {
+            if (e.refusal() != RefusalCode.CERTIFICATE_REVOKED) {
                 throw e;
             }
         }

@@ -6,6 +6,7 @@ import io.drover.api.backup.BackupFile;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.RefusalCode;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -247,7 +248,7 @@ final class RestoreCommand extends WriteCommand {
         try {
             add(client, vm, DesiredState.DESIRED_STATE_OFF).run();
         } catch (CommandException e) {
-            if (!e.why().startsWith("it is to be off, and runs on")) {
+            if (e.refusal() != RefusalCode.VM_RUNS) {
                 throw e;
             }
             add(client, vm, DesiredState.DESIRED_STATE_RUNNING).run();

@@ -76,6 +76,16 @@ public final class OlderSentences {
         return disarmReason.startsWith(SAFE_MODE);
     }
 
+    /** Returns the code of a refusal, for those that a command goes by. */
+    public static RefusalCode refusal(String what, String why) {
+        if (why.equals("it is not a voter") || why.startsWith("it does so in the place of another")) {
+            return RefusalCode.NOT_A_VOTER;
+        } else if (why.startsWith("it is to be off, and runs on")) {
+            return RefusalCode.VM_RUNS;
+        }
+        return what.matches("the certificate of .* is revoked") ? RefusalCode.CERTIFICATE_REVOKED : RefusalCode.OTHER;
+    }
+
     private static Optional<NodeId> node(String name) {
         try {
             return name.isEmpty() ? Optional.empty() : Optional.of(new NodeId(name));

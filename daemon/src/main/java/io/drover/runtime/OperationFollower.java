@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ErrorKind;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.StepState;
@@ -62,10 +63,11 @@ final class OperationFollower {
         Operation operation = view.get().operations().get(id);
         if (operation == null) {
             finish(Optional.of(new RequestException(RequestError.of(
-                    ErrorKind.USAGE,
-                    "there is no operation '" + id + "'",
-                    "it never existed, or it ended too long ago",
-                    "drover op list"))));
+                            ErrorKind.USAGE,
+                            "there is no operation '" + id + "'",
+                            "it never existed, or it ended too long ago",
+                            "drover op list")
+                    .coded(RefusalCode.NO_SUCH_OPERATION))));
             return;
         }
         WatchOperationResponse now = answer(operation, view.get());

@@ -202,8 +202,7 @@ public final class TlsKeys {
 
     private void requireUnrevoked(X509Certificate peer) throws CertificateException {
         if (ledger.isRevoked(peer) || ledger.isOfRevokedNode(peer)) {
-            throw new CertificateException(
-                    "the certificate of " + CertificateSubject.of(peer).name() + " is revoked");
+            throw new RevokedException(CertificateSubject.of(peer).name());
         }
     }
 

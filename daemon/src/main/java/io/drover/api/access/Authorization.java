@@ -2,6 +2,10 @@ package io.drover.api.access;
 
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.drover.api.ProblemTrailer;
+import io.drover.model.ErrorKind;
+import io.drover.model.RefusalCode;
+import io.drover.model.RequestError;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrateRequest;
@@ -11,6 +15,7 @@ import io.drover.proto.v1.RequestContext;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeTls;
+import io.drover.tls.RevokedException;
 import io.grpc.Context;
 import io.grpc.Contexts;
 import io.grpc.ForwardingServerCall.SimpleForwardingServerCall;
@@ -25,6 +30,7 @@ import io.grpc.Status;
 import io.grpc.StatusException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.Objects;
 import java.util.Optional;
 import javax.net.ssl.SSLPeerUnverifiedException;
 import javax.net.ssl.SSLSession;
@@ -63,7 +69,7 @@ public final class Authorization implements ServerInterceptor {
             Context context = Context.current().withValue(CALLER, Optional.of(caller));
             return authorized.listener(Contexts.interceptCall(context, authorized, headers, next), caller);
         } catch (StatusException e) {
-            call.close(e.getStatus(), new Metadata());
+            call.close(e.getStatus(), trailers(e));
             return new ServerCall.Listener<>() {};
         }
     }
@@ -86,7 +92,7 @@ public final class Authorization implements ServerInterceptor {
         try {
             caller = identify(certificate, method);
         } catch (CertificateException e) {
-            throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
+            throw unauthenticated(e);
         }
         AccessRole needed =
                 MethodRoles.of(method).orElseThrow(() -> denied("no role may call " + method.getFullMethodName()));
@@ -107,6 +113,19 @@ public final class Authorization implements ServerInterceptor {
     private static boolean isRenewal(MethodDescriptor<?, ?> method) {
         return method.getFullMethodName()
                 .equals(LeaseServiceGrpc.getRenewMethod().getFullMethodName());
+    }
+
+    private static StatusException unauthenticated(CertificateException cause) {
+        String what = String.valueOf(cause.getMessage());
+        RefusalCode code = cause instanceof RevokedException ? RefusalCode.CERTIFICATE_REVOKED : RefusalCode.OTHER;
+        return Status.UNAUTHENTICATED
+                .withDescription(what)
+                .asException(ProblemTrailer.trailers(
+                        RequestError.of(ErrorKind.REFUSED, what, "").coded(code)));
+    }
+
+    private static Metadata trailers(StatusException refusal) {
+        return Objects.requireNonNullElseGet(refusal.getTrailers(), Metadata::new);
     }
 
     private static StatusException denied(String why) {
@@ -188,13 +207,13 @@ public final class Authorization implements ServerInterceptor {
                     tls.keys().requireValid(certificate);
                 }
             } catch (CertificateException e) {
-                throw Status.UNAUTHENTICATED.withDescription(e.getMessage()).asException();
+                throw unauthenticated(e);
             }
         }
 
         private void deny(StatusException why) {
             isDenied = true;
-            close(why.getStatus(), new Metadata());
+            close(why.getStatus(), trailers(why));
         }
 
         ServerCall.Listener<Q> listener(ServerCall.Listener<Q> service, CertificateSubject caller) {

@@ -7,6 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.drover.api.ProblemTrailer;
 import io.drover.api.json.JsonMessages;
 import io.drover.api.json.ProtoJson;
+import io.drover.model.RefusalCode;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
 import io.drover.proto.v1.RequestContext;
@@ -126,6 +127,7 @@ final class ApiCalls {
                                     case DEADLINE_EXCEEDED -> ProblemKind.PROBLEM_KIND_DEADLINE;
                                     default -> ProblemKind.PROBLEM_KIND_FAILED;
                                 })
+                        .setCode(RefusalCode.OTHER.label())
                         .setWhat("the request was not answered; a change may or may not have been made")
                         .setWhy(String.valueOf(failure.getMessage()))
                         .addRemedies("repeat it with the same " + IDEMPOTENCY_KEY)

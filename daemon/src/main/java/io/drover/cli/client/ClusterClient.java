@@ -2,6 +2,7 @@ package io.drover.cli.client;
 
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.RefusalCode;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
@@ -210,7 +211,7 @@ public final class ClusterClient implements AutoCloseable {
             Function<ClusterServiceBlockingStub, T> call, Duration limit, List<Problem> problems, Predicate<T> best) {
         Optional<T> answer = pass(call, limit, CONNECT, problems, best);
         if (answer.isEmpty()
-                && problems.stream().anyMatch(problem -> problem.getWhy().equals(SILENT))) {
+                && problems.stream().anyMatch(problem -> problem.getCode().equals(RefusalCode.NO_CONNECTION.label()))) {
             problems.clear();
             answer = pass(call, limit, LAST_CHANCE.dividedBy(connections.size()), problems, best);
         }
@@ -250,7 +251,9 @@ public final class ClusterClient implements AutoCloseable {
         try {
             Optional<ClusterServiceBlockingStub> stub = connection.stub(connect);
             if (stub.isEmpty()) {
-                problems.add(unreachable(connection, SILENT));
+                problems.add(unreachable(connection, SILENT).toBuilder()
+                        .setCode(RefusalCode.NO_CONNECTION.label())
+                        .build());
                 return Optional.empty();
             }
             return Optional.of(call.apply(stub.get().withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS)));

@@ -1,5 +1,8 @@
 package io.drover.cli.shell;
 
+import io.drover.model.Labelled;
+import io.drover.model.OlderSentences;
+import io.drover.model.RefusalCode;
 import io.drover.proto.v1.Problem;
 import java.util.List;
 
@@ -8,6 +11,7 @@ public final class CommandException extends RuntimeException {
     private static final long serialVersionUID = 1L;
 
     private final ExitCode code;
+    private final RefusalCode refusal;
     private final String why;
     private final transient List<String> remedies;
 
@@ -19,8 +23,13 @@ public final class CommandException extends RuntimeException {
      * @param remedies what to do about it, best first
      */
     public CommandException(ExitCode code, String what, String why, List<String> remedies) {
+        this(code, RefusalCode.OTHER, what, why, remedies);
+    }
+
+    private CommandException(ExitCode code, RefusalCode refusal, String what, String why, List<String> remedies) {
         super(what);
         this.code = code;
+        this.refusal = refusal;
         this.why = why;
         this.remedies = List.copyOf(remedies);
     }
@@ -31,12 +40,24 @@ public final class CommandException extends RuntimeException {
 
     /** Wraps a problem reported by an agent. */
     public static CommandException of(Problem problem) {
+        RefusalCode refusal = problem.getCode().isEmpty()
+                ? OlderSentences.refusal(problem.getWhat(), problem.getWhy())
+                : Labelled.find(RefusalCode.class, problem.getCode()).orElse(RefusalCode.OTHER);
         return new CommandException(
-                ExitCode.of(problem.getKind()), problem.getWhat(), problem.getWhy(), problem.getRemediesList());
+                ExitCode.of(problem.getKind()),
+                refusal,
+                problem.getWhat(),
+                problem.getWhy(),
+                problem.getRemediesList());
     }
 
     public ExitCode code() {
         return code;
+    }
+
+    /** Why an agent refused the request. */
+    public RefusalCode refusal() {
+        return refusal;
     }
 
     /** Why it happened; empty if there is nothing to add. */

@@ -11,6 +11,7 @@ import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import java.time.Duration;
@@ -77,7 +78,8 @@ public final class Arming {
 
     static Verdict arm(ClusterView view, Request.Arm request) {
         if (view.settings().failover().armed()) {
-            return Verdicts.refused("nothing is changed", "the cluster is armed already", "drover status");
+            return Verdicts.refused(
+                    RefusalCode.ALREADY_ARMED, "nothing is changed", "the cluster is armed already", "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
         return changed(view, request.context(), next, Severity.INFO, "is armed again");

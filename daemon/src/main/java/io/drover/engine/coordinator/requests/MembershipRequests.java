@@ -13,6 +13,7 @@ import io.drover.model.NodeRecord;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -136,9 +137,12 @@ final class MembershipRequests {
         if (!record.voter()) {
             String why = isMember ? "it does so in the place of another, until that one is back" : "it is not a voter";
             return isMember
-                    ? Verdicts.refused(what, why, "drover quorum show")
+                    ? Verdicts.refused(RefusalCode.NOT_A_VOTER, what, why, "drover quorum show")
                     : Verdicts.refused(
-                            "node '" + record.id() + "' is not removed from the voters", why, "drover quorum show");
+                            RefusalCode.NOT_A_VOTER,
+                            "node '" + record.id() + "' is not removed from the voters",
+                            why,
+                            "drover quorum show");
         }
         Optional<String> loss = isMember ? loss(view, record.id()) : Optional.empty();
         boolean isLast = VoterChoice.wanted(view) == 1;

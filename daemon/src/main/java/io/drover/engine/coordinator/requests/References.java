@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -170,12 +171,13 @@ public final class References {
     /** Returns the refusal for a name that refers to no VM, with the nearest name. */
     public static RequestError noSuchVm(ClusterView view, String name) {
         return RequestError.of(
-                ErrorKind.USAGE,
-                "there is no VM '" + name + "'",
-                view.vms().isEmpty()
-                        ? "the cluster has no VMs"
-                        : "none of the cluster's " + view.vms().size() + " VMs has that name"
-                                + NearMiss.hint(name, vmNames(view)),
-                "drover vm list");
+                        ErrorKind.USAGE,
+                        "there is no VM '" + name + "'",
+                        view.vms().isEmpty()
+                                ? "the cluster has no VMs"
+                                : "none of the cluster's " + view.vms().size() + " VMs has that name"
+                                        + NearMiss.hint(name, vmNames(view)),
+                        "drover vm list")
+                .coded(RefusalCode.NO_SUCH_VM);
     }
 }

@@ -13,6 +13,7 @@ import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -27,7 +28,11 @@ final class Verdicts {
     private Verdicts() {}
 
     static Verdict refused(String what, String why, String... remedies) {
-        return new Verdict.Refused(new RequestError(ErrorKind.REFUSED, what, why, List.of(remedies)));
+        return refused(RefusalCode.OTHER, what, why, remedies);
+    }
+
+    static Verdict refused(RefusalCode code, String what, String why, String... remedies) {
+        return new Verdict.Refused(new RequestError(ErrorKind.REFUSED, code, what, why, List.of(remedies)));
     }
 
     static Verdict unknownNode(ClusterView view, NodeId node) {
@@ -35,16 +40,22 @@ final class Verdicts {
             return unreadable("node '" + node + "'");
         }
         return new Verdict.Refused(RequestError.of(
-                ErrorKind.USAGE,
-                "there is no node '" + node + "'",
-                "the cluster's nodes are " + Summaries.all(view.nodes().keySet())
-                        + NearMiss.hint(node.value(), References.nodeNames(view)),
-                "drover node list"));
+                        ErrorKind.USAGE,
+                        "there is no node '" + node + "'",
+                        "the cluster's nodes are " + Summaries.all(view.nodes().keySet())
+                                + NearMiss.hint(node.value(), References.nodeNames(view)),
+                        "drover node list")
+                .coded(RefusalCode.NO_SUCH_NODE));
     }
 
     /** Refuses to act on an unreadable record. */
     static Verdict unreadable(String what) {
-        return refused("cannot act on " + what, ClusterView.TOO_OLD, "update Drover on all nodes", "drover status");
+        return refused(
+                RefusalCode.UNREADABLE_RECORD,
+                "cannot act on " + what,
+                ClusterView.TOO_OLD,
+                "update Drover on all nodes",
+                "drover status");
     }
 
     static Verdict unknownVm(ClusterView view, VmId vm) {
@@ -59,6 +70,7 @@ final class Verdicts {
         return vm.isPlain() || view.settings().featureLevel() >= FeatureLevel.FREE_NAMES
                 ? Optional.empty()
                 : Optional.of(refused(
+                        RefusalCode.FEATURE_LEVEL,
                         what,
                         "older versions of Drover cannot read the name '" + vm + "', and the cluster still admits them",
                         "once all nodes run this version: drover upgrade commit",
@@ -67,7 +79,9 @@ final class Verdicts {
 
     /** Refuses a request while the cluster is stopped. */
     static Optional<Verdict> unlessRunning(ClusterView view, String what) {
-        return view.clusterStop().map(stop -> refused(what, "the cluster is stopped", "drover cluster start"));
+        return view.clusterStop()
+                .map(stop ->
+                        refused(RefusalCode.CLUSTER_STOPPED, what, "the cluster is stopped", "drover cluster start"));
     }
 
     /** Refuses to keep VMs off in a way that an older coordinator would undo. */
@@ -75,6 +89,7 @@ final class Verdicts {
         return view.settings().featureLevel() >= FeatureLevel.PLANNED_STOPS
                 ? Optional.empty()
                 : Optional.of(refused(
+                        RefusalCode.FEATURE_LEVEL,
                         what,
                         "older versions of Drover would start the VMs again, and the cluster still admits them",
                         "once all nodes run this version: drover upgrade commit"));
@@ -84,12 +99,18 @@ final class Verdicts {
     static Optional<Verdict> unlessSpare(ClusterView view, String what, VmRecord vm, NodeId node) {
         return SpareRoom.objection(view, vm, node)
                 .map(why -> refused(
-                        what, why, "stop another VM, add a node, or lower placement.spareHosts", "drover capacity"));
+                        RefusalCode.SPARE_ROOM,
+                        what,
+                        why,
+                        "stop another VM, add a node, or lower placement.spareHosts",
+                        "drover capacity"));
     }
 
     /** Refuses a VM that would wait for itself. */
     static Optional<Verdict> unlessOrderly(ClusterView view, String what, VmSpec vm) {
-        return StartOrder.circle(view, vm).map(circle -> refused(what, circle, "take one of them out of startAfter"));
+        return StartOrder.circle(view, vm)
+                .map(circle ->
+                        refused(RefusalCode.START_ORDER_CIRCLE, what, circle, "take one of them out of startAfter"));
     }
 
     /**
@@ -101,10 +122,11 @@ final class Verdicts {
 
     static Verdict unknownOperation(OperationId operation) {
         return new Verdict.Refused(RequestError.of(
-                ErrorKind.USAGE,
-                "there is no operation '" + operation + "'",
-                "it never existed, or it ended too long ago",
-                "drover op list"));
+                        ErrorKind.USAGE,
+                        "there is no operation '" + operation + "'",
+                        "it never existed, or it ended too long ago",
+                        "drover op list")
+                .coded(RefusalCode.NO_SUCH_OPERATION));
     }
 
     static Verdict accepted(Round round, Operation operation, Plan plan) {

@@ -23,6 +23,7 @@ import io.drover.model.NodeId;
 import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
@@ -80,6 +81,7 @@ final class VmAdditions {
         if (found instanceof Whereabouts.Runs runs) {
             if (request.desired() == DesiredState.OFF) {
                 return Verdicts.refused(
+                        RefusalCode.VM_RUNS,
                         what,
                         "it is to be off, and runs on " + runs.node(),
                         "shut it down there first",
