@@ -136,7 +136,7 @@ needs_of() { # PART
             needs systemd-nspawn systemd-container
             ;;
         upgrade-*)
-            git cat-file -e "${1#upgrade-}" 2>/dev/null || die "$1 needs the history of the repository"
+            find_commit "${1#upgrade-}" >/dev/null || die "$1 needs the history of the repository"
             needs_qemu
             ;;
         *) needs_of_classes "$1" ;;

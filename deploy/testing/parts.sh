@@ -1,14 +1,16 @@
 # shellcheck shell=bash
 # The parts of deploy/test: what each runs. A part has a name in lower case, or is test classes joined by commas.
 
-releases=(a80b149 2f476006)
+source deploy/testing/releases.sh
+
 # Short tests are over before the optimizing compiler pays for the processor time that it takes.
 brief_jvm='-DargLine=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m'
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
     printf '%s\n' search seeds extended page login scripts wine quickstart quickstart-busy endurance packages \
-        reproducible "${releases[@]/#/upgrade-}"
+        reproducible
+    releases | awk '{ print "upgrade-" $2 }'
     local clusters
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A slow one has the machine to itself.

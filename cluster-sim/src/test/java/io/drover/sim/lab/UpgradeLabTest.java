@@ -57,6 +57,7 @@ class UpgradeLabTest {
     void noGuestRestartsAndNothingIsLost() throws IOException {
         String stored = backup();
         int level = Math.max(FeatureLevel.FIRST, lab.status().getSettings().getFeatureLevel());
+        assertThat(level).as("the level of the release").isEqualTo(Integer.getInteger("drover.released.level", level));
 
         List<ProcessHandle> guards = guards();
         upgrade(level);
@@ -74,6 +75,11 @@ class UpgradeLabTest {
                 .contains("feature level " + level + (level < FeatureLevel.NEWEST ? "; raise it" : ""));
         succeeds(NEW, "upgrade", "commit");
         assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
+        if (level == FeatureLevel.NEWEST) {
+            // The commit has changed nothing, so the way back is still open.
+            restart(lab.nodes().get(0), OLD);
+            assertThat(backup()).isEqualTo(stored);
+        }
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
     }
