@@ -45,7 +45,9 @@ public record NodeReport(
     public NodeReport {
         guests = List.copyOf(guests);
         mayStart = List.copyOf(mayStart);
-        strays = Collections.unmodifiableSortedMap(new TreeMap<>(strays));
+        strays = strays.isEmpty()
+                ? Collections.emptySortedMap()
+                : Collections.unmodifiableSortedMap(new TreeMap<>(strays));
         loginServers = List.copyOf(loginServers);
     }
 

@@ -25,7 +25,7 @@ public record ResourceReport(
 
     public ResourceReport {
         networks = List.copyOf(networks);
-        guestLoads = Collections.unmodifiableMap(new TreeMap<>(guestLoads));
+        guestLoads = guestLoads.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(guestLoads));
     }
 
     /** Returns the share of the host's processors that its guests have kept busy, from 0 to about 1. */

@@ -54,6 +54,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new SpareRoomIsKept(cluster, report));
         invariants.add(new StartsInOrder(cluster, executions, report));
         invariants.add(new QuorumIsSpared(cluster, report));
+        invariants.add(new SkipsAreIdle(cluster, report));
     }
 
     /** Starts checking a cluster. */

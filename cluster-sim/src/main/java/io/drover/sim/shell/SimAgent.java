@@ -1,5 +1,6 @@
 package io.drover.sim.shell;
 
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
@@ -73,7 +74,12 @@ public final class SimAgent {
                         calls,
                         new AgentPower(cluster, program, fenceable),
                         log,
-                        NOBODY),
+                        new NodeObserver() {
+                            @Override
+                            public void skipped(ClusterView view) {
+                                cluster.skipped(view);
+                            }
+                        }),
                 lease,
                 cluster::decide,
                 this::probes,

@@ -59,6 +59,7 @@ public final class SimCluster {
     private boolean isLeaping = true;
 
     private Runnable onDecision = () -> {};
+    private Consumer<ClusterView> onSkip = view -> {};
     private Consumer<NodeId> onPlannedReboot = node -> {};
     private long disturbedAt;
 
@@ -265,11 +266,22 @@ public final class SimCluster {
         return agent.node().seat().epoch().map(Epoch::number).orElse(0L);
     }
 
-    List<Proposal> decide(ClusterView view) {
+    /** Returns what the coordinator would decide, with the defects of this run. */
+    public List<Proposal> decide(ClusterView view) {
         ClusterView seen = sabotage.view(view);
         List<Proposal> decisions = sabotage.decisions(seen, Coordinator.decide(seen, ClusterSettings.DEFAULTS));
         onDecision.run();
         return decisions;
+    }
+
+    void skipped(ClusterView view) {
+        onSkip.accept(view);
+        onDecision.run();
+    }
+
+    /** Sets the listener for the rounds that a coordinator leaves out, replacing the previous one. */
+    public void onSkip(Consumer<ClusterView> listener) {
+        onSkip = listener;
     }
 
     /** Sets the listener called after each coordinator decision, replacing the previous one. */

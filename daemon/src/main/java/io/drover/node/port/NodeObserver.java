@@ -21,6 +21,9 @@ public interface NodeObserver {
     /** Called after a round of decisions on a view. */
     default void decided(ClusterView view, Duration took) {}
 
+    /** The coordinator has left out the steps of a round, because nothing was due. {@link #decided} follows. */
+    default void skipped(ClusterView view) {}
+
     /** Called when a coordinator transaction finishes. */
     default void committed(CommitOutcome outcome, Duration took) {}
 

@@ -6,6 +6,7 @@ import io.drover.coordination.Epoch;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
+import io.drover.engine.coordinator.IdleRounds;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.engine.coordinator.StorageOrders;
 import io.drover.engine.coordinator.health.GuestResets;
@@ -63,7 +64,7 @@ public final class CoordinatorSeat implements Election.Listener {
     private final Loop loop;
     private final RecordStore store;
     private final Log log;
-    private final Function<ClusterView, List<Proposal>> decide;
+    private final IdleRounds rounds;
     private final NodeObserver observer;
     private final Supplier<Duration> clockOff;
     private final RecordMirror mirror;
@@ -104,7 +105,7 @@ public final class CoordinatorSeat implements Election.Listener {
         this.loop = loop;
         this.store = store;
         this.log = log;
-        this.decide = decide;
+        this.rounds = new IdleRounds(decide);
         this.fencing = fencing;
         this.observer = observer;
         this.clockOff = clockOff;
@@ -223,7 +224,13 @@ public final class CoordinatorSeat implements Election.Listener {
 
     /** Returns whether any node that may run VMs is silent. */
     private boolean isAnyoneSilent() {
-        return mirror.records().nodes().values().stream().anyMatch(node -> heard.isSilent(node, instant()));
+        Instant now = instant();
+        for (NodeRecord node : mirror.records().nodes().values()) {
+            if (heard.isSilent(node, now)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Returns whether this node is leader and has loaded the records. */
@@ -362,10 +369,13 @@ public final class CoordinatorSeat implements Election.Listener {
             store(lost.get(), outcome -> {});
             return;
         }
-        List<Proposal> proposals = decide.apply(view);
+        Optional<List<Proposal>> proposals = rounds.run(view);
+        if (proposals.isEmpty()) {
+            observer.skipped(view);
+        }
         observer.decided(view, Duration.ofNanos(loop.nanos() - begun));
         fencing.perform(view);
-        proposals.forEach(proposal -> store(proposal, this::tellTooLarge));
+        proposals.orElse(List.of()).forEach(proposal -> store(proposal, this::tellTooLarge));
     }
 
     /** Logs an oversized proposal only once, because it keeps being proposed. */

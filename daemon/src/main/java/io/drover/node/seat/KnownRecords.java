@@ -16,6 +16,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
+import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
@@ -25,6 +26,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -43,6 +45,10 @@ final class KnownRecords {
     private final SortedMap<NodeId, NodeRecord> nodes = new TreeMap<>();
     private VmIndex vms = VmIndex.EMPTY;
     private final SortedMap<OperationId, Operation> operations = new TreeMap<>();
+    private final Map<String, LiveNode> live = new HashMap<>();
+
+    /** The copy of the operations that views share; null after a change. */
+    private @Nullable SortedMap<OperationId, Operation> sharedOperations;
     /** The error for each record this version cannot read, by path. Their earlier contents no longer count. */
     private final SortedMap<String, String> unreadable = new TreeMap<>();
 
@@ -71,6 +77,7 @@ final class KnownRecords {
         unreadable.put(key.path(), why);
         if (key.kind().equals(RecordKind.STEPS)) {
             value(StepPages.operationOf(key)).ifPresent(head -> operations.remove(head.id()));
+            sharedOperations = null;
         }
     }
 
@@ -111,9 +118,12 @@ final class KnownRecords {
         }
     }
 
-    /** Indexes a node, VM or operation record for views, or removes it if it is gone. */
+    /** Indexes a record for views, or removes it if it is gone. */
     private void index(RecordKey<?> key, Object known, @Nullable Object next) {
-        if (known instanceof NodeRecord node) {
+        sharedOperations = null;
+        if (known instanceof LiveNode) {
+            live.compute(key.name(), (name, before) -> (LiveNode) next);
+        } else if (known instanceof NodeRecord node) {
             nodes.compute(node.id(), (id, before) -> (NodeRecord) next);
         } else if (known instanceof VmRecord vm) {
             vms = next == null ? vms.without(vm.id()) : vms.with(vm);
@@ -154,15 +164,22 @@ final class KnownRecords {
     ClusterView view(long epoch, Instant since, Instant now, Map<NodeId, NodeView.Heard> heard) {
         SortedMap<NodeId, NodeView> views = new TreeMap<>();
         nodes.forEach((id, node) -> views.put(
-                id,
-                new NodeView(
-                        node,
-                        value(new RecordKey<>(RecordKind.LIVE, id.value())),
-                        Optional.ofNullable(heard.get(id)))));
+                id, new NodeView(node, Optional.ofNullable(live.get(id.value())), Optional.ofNullable(heard.get(id)))));
 
         VoterSet voters = value(RecordKey.VOTERS).orElse(VoterSet.NONE);
-        ClusterView view =
-                new ClusterView(epoch, since, now, settings(), views, vms, operations, voters, new TreeMap<>());
+        if (sharedOperations == null) {
+            sharedOperations = Collections.unmodifiableSortedMap(new TreeMap<>(operations));
+        }
+        ClusterView view = new ClusterView(
+                epoch,
+                since,
+                now,
+                settings(),
+                Collections.unmodifiableSortedMap(views),
+                vms,
+                sharedOperations,
+                voters,
+                Collections.emptySortedMap());
         // The next view then indexes only the reports that have changed.
         vms = view.vms();
         return view.withUnreadable(unreadable);

@@ -9,8 +9,8 @@ import io.drover.model.NodeReport;
 import io.drover.model.RenewalSeen;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
-import java.util.TreeMap;
 
 /** The latest report of each node during this leadership. Runs on the node's loop. */
 final class LatestReports {
@@ -18,7 +18,7 @@ final class LatestReports {
     /** Reports come once a second. */
     private static final Duration SILENT_AFTER = Duration.ofMillis(1_300);
 
-    private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
+    private final Map<NodeId, NodeView.Heard> heard = new HashMap<>();
 
     /** Stores a report and returns whether it needs a round before the next tick. */
     boolean add(NodeReport report, Instant now) {

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.health.HealthWatch;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
+import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
@@ -21,7 +22,9 @@ import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +32,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Collects evidence during one coordinator's term and decides what counts towards a proof. The shell passes it every
@@ -45,6 +49,9 @@ import java.util.TreeSet;
 public final class EvidenceCollector {
     /** The power-off command is resent if the device still reports on after this long. */
     static final Duration OFF_TIMEOUT = Duration.ofSeconds(15);
+
+    /** How long findings are kept without news. Loads and the times of shares are judged this often. */
+    private static final Duration KEPT = Duration.ofSeconds(1);
 
     private final NodeId self;
     private final TreeSet<NodeId> fenceable;
@@ -66,6 +73,16 @@ public final class EvidenceCollector {
     private Optional<Instant> leaseKnownSince = Optional.empty();
     private Optional<Instant> cutOffAt = Optional.empty();
     private Drift drift = new Drift(0);
+
+    /** The latest findings; null once a response has outdated them. */
+    private @Nullable Kept kept;
+
+    /** A view with its findings, and when time alone may change them. */
+    private record Kept(ClusterView view, Instant until) {
+        boolean holdsFor(ClusterView next) {
+            return !next.now().isBefore(view.now()) && next.now().isBefore(until) && next.saysTheSameAs(view);
+        }
+    }
 
     /** An incarnation that a voter has revoked, and when the voter's last promise to it expires. */
     private record Revocation(long incarnation, Instant from) {
@@ -103,6 +120,33 @@ public final class EvidenceCollector {
      * @return the same view with all findings added
      */
     public ClusterView seen(ClusterView view) {
+        if (SignsOfLife.isCutOff(self, view)) {
+            wasCutOff(view.now());
+        }
+        if (kept != null && kept.holdsFor(view)) {
+            return view.with()
+                    .takeovers(kept.view.takeovers())
+                    .findings(kept.view.findings())
+                    .build();
+        }
+        ClusterView found = examine(view);
+        kept = new Kept(found, nextChange(found));
+        return found;
+    }
+
+    private Instant nextChange(ClusterView view) {
+        HealthFindings found = view.findings().health();
+        if (!found.suspicions().isEmpty() || !found.lostSince().isEmpty()) {
+            return view.now();
+        }
+        List<Instant> deadlines = new ArrayList<>(readyAt.values());
+        revocations.values().forEach(of -> of.values().forEach(revocation -> deadlines.add(revocation.from)));
+        deadlines.removeIf(at -> !at.isAfter(view.now()));
+        deadlines.add(view.now().plus(KEPT));
+        return Collections.min(deadlines);
+    }
+
+    private ClusterView examine(ClusterView view) {
         drift = new Drift(view.settings().longestLease().driftPpm());
         seen(view.voters(), view.now());
         leaseKnownSince =
@@ -113,14 +157,12 @@ public final class EvidenceCollector {
         view.nodes().values().forEach(node -> seen(node, view.now()));
         noteLeases(view);
         noteStarts(view);
-        if (SignsOfLife.isCutOff(self, view)) {
-            wasCutOff(view.now());
-        }
         return view.with().takeovers(takeovers).findings(findings(view)).build();
     }
 
     /** Records an outage of this coordinator's own node, which may predate its term. */
     public void wasCutOff(Instant until) {
+        kept = null;
         cutOffAt = Optional.of(until);
     }
 
@@ -252,6 +294,7 @@ public final class EvidenceCollector {
      */
     public void revoked(
             NodeId voter, NodeId node, long incarnation, Instant sentAt, Instant receivedAt, Duration promiseEndsIn) {
+        kept = null;
         Instant end = receivedAt.plus(drift.latest(promiseEndsIn));
         revocations
                 .computeIfAbsent(voter, key -> new TreeMap<>())
@@ -276,6 +319,7 @@ public final class EvidenceCollector {
      * @param state the reported state; {@code UNKNOWN} if there was no response
      */
     public void power(NodeId node, Instant sentAt, Instant receivedAt, PowerState state) {
+        kept = null;
         Instant sent = offSentAt.get(node);
         boolean isStubborn = sent != null && state != PowerState.OFF && !receivedAt.isBefore(sent.plus(OFF_TIMEOUT));
         if (isStubborn) {
@@ -291,6 +335,7 @@ public final class EvidenceCollector {
 
     /** Records that a power-off command was sent. An acknowledgement does not mean that the node is off. */
     public void offSent(NodeId node, Instant at) {
+        kept = null;
         offSentAt.put(node, at);
         FencingEvidence evidence = takeovers.get(node);
         if (evidence != null) {
@@ -325,6 +370,7 @@ public final class EvidenceCollector {
      *     vote
      */
     public void announced(NodeId voter, VoterSet asked, long onDisk) {
+        kept = null;
         if (onDisk == 0) {
             revocations.remove(voter);
         }

@@ -1,17 +1,15 @@
 package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.SignsOfLife;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.Phase;
-import io.drover.model.PowerState;
 import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -34,7 +32,9 @@ public final class UnmanagedGuestNotes {
     }
 
     private static UnmanagedGuests next(Round round, NodeView node, NodeRecord record) {
-        if (isWithoutPower(round.view(), node)) {
+        if (Suspicion.isOff(node, round.view())) {
+            // It runs nothing, regardless of its lease.
+
             return new UnmanagedGuests(record.incarnation(), new TreeSet<>());
         }
         if (record.fencing() != FencingState.CLEAR
@@ -55,17 +55,6 @@ public final class UnmanagedGuestNotes {
             }
         }
         return new UnmanagedGuests(record.incarnation(), found);
-    }
-
-    /**
-     * Returns whether the fencing device reported power off after the node was last heard from. If so, the node runs
-     * nothing, regardless of its lease.
-     */
-    private static boolean isWithoutPower(ClusterView view, NodeView node) {
-        return Optional.ofNullable(view.findings().powers().get(node.id()))
-                .filter(power ->
-                        power.state() == PowerState.OFF && power.at().isAfter(SignsOfLife.lastOrKnown(node, view)))
-                .isPresent();
     }
 
     private static boolean hasNoRecord(Round round, VmId vm) {

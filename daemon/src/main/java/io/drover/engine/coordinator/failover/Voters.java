@@ -110,9 +110,14 @@ public final class Voters {
     /** Adds the voter requests needed for the current or next change. */
     static void duties(ClusterView view, List<FencingDuty> duties) {
         VoterSet voters = view.voters();
-        SortedSet<NodeId> untold = new TreeSet<>(voters.members());
-        untold.addAll(voters.previous());
-        untold.removeIf(node -> hasOnDisk(node, view) || isLost(node, view) || !isThere(node, view));
+        SortedSet<NodeId> untold = new TreeSet<>();
+        for (Set<NodeId> set : List.of(voters.members(), voters.previous())) {
+            for (NodeId node : set) {
+                if (!hasOnDisk(node, view) && !isLost(node, view) && isThere(node, view)) {
+                    untold.add(node);
+                }
+            }
+        }
         if (!untold.isEmpty()) {
             duties.add(new FencingDuty.Announce(voters, revoked(view), untold));
         }

@@ -11,8 +11,10 @@ import io.drover.model.VoterSet;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -85,6 +87,32 @@ public record ClusterView(
                 new TreeMap<>());
     }
 
+    /**
+     * Whether nothing has happened between two views: the records are the same, the same nodes are heard, and their reports
+     * differ only in counters, ages and measurements. Findings and evidence are not compared.
+     */
+    @SuppressWarnings("ReferenceEquality") // comparing two indexes would go through all VMs
+    public boolean saysTheSameAs(ClusterView other) {
+        boolean isSame = epoch == other.epoch
+                && vms == other.vms
+                && nodes.size() == other.nodes.size()
+                && Objects.equals(settings, other.settings)
+                && Objects.equals(voters, other.voters)
+                && operations.equals(other.operations)
+                && unreadable.equals(other.unreadable);
+        if (!isSame) {
+            return false;
+        }
+        Iterator<NodeView> others = other.nodes.values().iterator();
+        for (NodeView node : nodes.values()) {
+            NodeView then = others.next();
+            if (!node.saysTheSameAs(then) || NodeStates.isHeard(node, now) != NodeStates.isHeard(then, other.now)) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     public Optional<NodeView> node(NodeId node) {
         return Optional.ofNullable(nodes.get(node));
     }
@@ -128,6 +156,9 @@ public record ClusterView(
     }
 
     private static <K extends Comparable<K>, V> SortedMap<K, V> sorted(SortedMap<K, V> map) {
+        if (map.isEmpty()) {
+            return Collections.emptySortedMap();
+        }
         return UNMODIFIABLE.isInstance(map) ? map : Collections.unmodifiableSortedMap(new TreeMap<>(map));
     }
 }

@@ -8,12 +8,14 @@ import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 
 /**
@@ -32,6 +34,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
      * @param renewals the renewals the sender has seen as a voter, by node
      * @param ailing the guests that are silent or stalled
      * @param guestLoad see {@link NodeReport#guestLoad}
+     * @param gist the report without what drifts from one to the next; only good for comparing
      */
     public record Heard(
             NodeReport report,
@@ -39,7 +42,8 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
             Map<VmId, GuestReport> guests,
             Map<NodeId, List<RenewalSeen>> renewals,
             List<GuestReport> ailing,
-            double guestLoad) {
+            double guestLoad,
+            NodeReport gist) {
         public Heard(NodeReport report, Instant at) {
             this(
                     report,
@@ -49,20 +53,30 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
                     report.guests().stream()
                             .filter(guest -> guest.vitals().isAiling())
                             .toList(),
-                    report.resources().guestLoad());
+                    report.resources().guestLoad(),
+                    ReportGist.of(report));
         }
 
         /** Wraps the node's next report. Reuses the guest map if it is unchanged, so the index can skip it. */
         public Heard followedBy(NodeReport next, Instant now) {
-            return next.guests().equals(report.guests())
-                    ? new Heard(
-                            next,
-                            now,
-                            guests,
-                            byNode(next),
-                            ailing,
-                            next.resources().guestLoad())
-                    : new Heard(next, now);
+            if (!next.guests().equals(report.guests())) {
+                return new Heard(next, now);
+            }
+            NodeReport said = ReportGist.of(next);
+            // The same instance is quick to compare in every round.
+            return new Heard(
+                    next,
+                    now,
+                    guests,
+                    byNode(next),
+                    ailing,
+                    next.resources().guestLoad(),
+                    said.equals(gist) ? gist : said);
+        }
+
+        /** Returns the same report, as if it had arrived that much later. */
+        public Heard later(Duration time) {
+            return new Heard(report, at.plus(time), guests, renewals, ailing, guestLoad, gist);
         }
 
         private static Map<NodeId, List<RenewalSeen>> byNode(NodeReport report) {
@@ -98,6 +112,13 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
     /** Returns all guests in {@code report()}. */
     public Map<VmId, GuestReport> guests() {
         return isReported() ? heard.orElseThrow().guests() : Map.of();
+    }
+
+    /** Whether the records are the same, and the reports have the same gist. */
+    boolean saysTheSameAs(NodeView other) {
+        return Objects.equals(record, other.record)
+                && live.equals(other.live)
+                && heard.map(Heard::gist).equals(other.heard.map(Heard::gist));
     }
 
     private boolean isReported() {

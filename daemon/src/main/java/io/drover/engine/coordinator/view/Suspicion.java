@@ -110,7 +110,7 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
     }
 
     /** Whether the fencing device has reported power off since the node's last sign of life. */
-    private static boolean isOff(NodeView node, ClusterView view) {
+    public static boolean isOff(NodeView node, ClusterView view) {
         FencingEvidence.Power power = view.findings().powers().get(node.id());
         return power != null
                 && power.state() == PowerState.OFF

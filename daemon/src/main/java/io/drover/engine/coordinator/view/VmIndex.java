@@ -122,6 +122,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
     }
 
     /** Returns this index with the latest reports of these nodes. Other nodes count as reporting nothing. */
+    @SuppressWarnings("ReferenceEquality") // an index that stays the same instance is quick to compare
     VmIndex reportedBy(Map<NodeId, NodeView> nodes) {
         PersistentMap<NodeId, NodeVms> next = byNode;
         for (NodeView node : nodes.values()) {
@@ -137,7 +138,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 }
             }
         }
-        return new VmIndex(all, unsettled, misplaced, displaced, next, byMove);
+        return next == byNode ? this : new VmIndex(all, unsettled, misplaced, displaced, next, byMove);
     }
 
     private static boolean isSettled(VmRecord vm) {

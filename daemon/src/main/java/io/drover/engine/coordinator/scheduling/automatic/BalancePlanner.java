@@ -44,14 +44,17 @@ public final class BalancePlanner {
 
     private BalancePlanner() {}
 
-    /**
-     * Begins a balance if one is due. A plan takes long in a large cluster, so it looks only at the start of a minute.
-     */
+    /** Whether a balance may begin now. A plan takes long in a large cluster, so only at the start of a minute. */
+    public static boolean isLooking(ClusterView view) {
+        return view.settings().placement().balance() == BalanceMode.AUTOMATIC
+                && view.now().getEpochSecond() % 60 < 3;
+    }
+
+    /** Begins a balance if one is due. */
     public static void advance(Round round) {
         ClusterView view = round.view();
         Instant quietSince = view.now().minus(QUIET);
-        boolean isDue = view.settings().placement().balance() == BalanceMode.AUTOMATIC
-                && view.now().getEpochSecond() % 60 < 3
+        boolean isDue = isLooking(view)
                 && round.isArmed()
                 && view.since().isBefore(quietSince)
                 && round.vms().unsettled().stream().allMatch(vm -> vm.phase() instanceof Phase.Stopped)

@@ -1,0 +1,75 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.AbilityReport;
+import io.drover.model.HealthLevel;
+import io.drover.model.HealthReport;
+import io.drover.model.HostAbilities;
+import io.drover.model.LocalFolder;
+import io.drover.model.NodeReport;
+import io.drover.model.NodeReportBuilder;
+import io.drover.model.ProbeStatus;
+import io.drover.model.ResourceReport;
+import io.drover.model.ShareReach;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Blanks what differs in every report of a host on which nothing happens: counters, ages and measurements. Whatever is
+ * not named here counts as news, and so does any field that a report gains.
+ */
+final class ReportGist {
+    /** Free memory and disk space count in steps of this many bytes. */
+    private static final long STEP = 64L << 20;
+
+    private ReportGist() {}
+
+    static NodeReport of(NodeReport report) {
+        return NodeReportBuilder.builder(report)
+                .sequence(0)
+                .resources(of(report.resources()))
+                .lease(report.lease().withRenewals(List.of()))
+                .health(of(report.health()))
+                .abilities(of(report.abilities()))
+                .build();
+    }
+
+    private static ResourceReport of(ResourceReport said) {
+        return new ResourceReport(
+                said.memoryTotal(), inSteps(said.memoryAvailable()), said.cpus(), 0, said.networks(), Map.of());
+    }
+
+    private static HealthReport of(HealthReport said) {
+        List<ProbeStatus> probes = new ArrayList<>();
+        for (ProbeStatus probe : said.probes()) {
+            String evidence = probe.level() == HealthLevel.HEALTHY ? "" : probe.evidence();
+            probes.add(new ProbeStatus(probe.name(), probe.level(), evidence, Instant.EPOCH, probe.isLasting()));
+        }
+        return said.with().probes(probes).clockAhead(Duration.ZERO).build();
+    }
+
+    private static AbilityReport of(AbilityReport said) {
+        HostAbilities host = said.host();
+        if (host.shares().isEmpty() && host.localFolder().isEmpty()) {
+            return said;
+        }
+        Map<String, ShareReach> shares = new HashMap<>(host.shares());
+        shares.replaceAll((share, reach) -> new ShareReach(reach.state(), Duration.ZERO));
+        Optional<LocalFolder> folder =
+                host.localFolder().map(local -> new LocalFolder(local.path(), inSteps(local.free())));
+        return new AbilityReport(
+                host.withShares(shares).withLocalFolder(folder),
+                said.featureLevel(),
+                said.queuesStarts(),
+                said.keepsSavedGuests(),
+                said.transport());
+    }
+
+    private static long inSteps(long bytes) {
+        return bytes - Math.floorMod(bytes, STEP);
+    }
+}
