@@ -205,6 +205,15 @@ public record VmSpec(
         return carries ? withTraits(traits.withTies(List.of())) : this;
     }
 
+    /** Returns the VM as a host has to take it that it comes to in this way. */
+    public VmSpec arrivingBy(MoveKind kind) {
+        return switch (kind) {
+            case LIVE -> carryingFiles();
+            case QUICK -> this;
+            case RESTART -> atRest();
+        };
+    }
+
     /** Whether it can migrate live when it has to, with its files if they are local. */
     public boolean leavesLive() {
         return carryingFiles().movesLive();

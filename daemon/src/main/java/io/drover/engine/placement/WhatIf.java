@@ -66,6 +66,11 @@ public final class WhatIf {
         return worst;
     }
 
+    /** Returns whether all VMs of a node would find a host. It words no obstacles, and so is quick. */
+    public boolean placesAllOf(NodeId node) {
+        return plan(List.of(node)).left().isEmpty();
+    }
+
     /** Returns what the loss of these nodes would come to. */
     public FailureImpact lossOf(Collection<NodeId> nodes) {
         return loss(hosts.stream().filter(host -> nodes.contains(host.id())).toList());

@@ -46,7 +46,7 @@ final class MigrateRequests {
         Round round = new Round(view);
         NodeId source = ((Phase.Placed) vm.phase()).owner();
         boolean isStorageOnly = isStorageOnly(request, source);
-        Optional<NodeId> target = isStorageOnly ? request.target() : target(round, vm, source, request.target());
+        Optional<NodeId> target = isStorageOnly ? request.target() : target(round, vm, request);
         List<VmRecord> movers = isStorageOnly ? List.of(vm) : movers(round, vm, target);
         Optional<Verdict> tied = movers.stream()
                 .filter(member -> !member.id().equals(vm.id()))
@@ -107,12 +107,11 @@ final class MigrateRequests {
     }
 
     /** Returns the requested node or, failing that, a single node that suits the VM's whole group. */
-    private static Optional<NodeId> target(Round round, VmRecord vm, NodeId source, Optional<NodeId> wanted) {
-        if (wanted.isPresent() || !round.affinity().isGrouped(vm.id())) {
-            return wanted;
+    private static Optional<NodeId> target(Round round, VmRecord vm, Request.MigrateVm request) {
+        if (request.target().isPresent() || !round.affinity().isGrouped(vm.id())) {
+            return request.target();
         }
-        return Destinations.toMove(round, round.hosts(), vm, source, List.of(), Optional.empty())
-                        instanceof Choice.Chosen chosen
+        return Destinations.toMove(round, vm, request.kind(), Optional.empty()) instanceof Choice.Chosen chosen
                 ? Optional.of(chosen.target())
                 : Optional.empty();
     }

@@ -1,13 +1,15 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Placement;
 import io.drover.model.AffinityRule;
 import io.drover.model.ByteCount;
 import io.drover.model.DesiredState;
 import io.drover.model.MigrationResult;
+import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Obstacle;
 import io.drover.model.Phase;
@@ -22,7 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Function;
 
 /**
  * Explains a VM's placement, or why it has none.
@@ -121,8 +122,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
 
     private static List<Candidate> candidates(VmRecord vm, ClusterView view) {
         Round round = new Round(view);
-        Function<Host, Optional<Obstacle>> objections =
-                Placement.objections(vm.spec(), round.hosts(), round.affinity());
+
         Set<NodeId> here = vm.phase().nodes();
         List<Candidate> candidates = new ArrayList<>();
         for (Host host : round.hosts()) {
@@ -130,11 +130,22 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 candidates.add(new Candidate(host.id(), Optional.empty(), "it is there"));
                 continue;
             }
-            Optional<Obstacle> objection = objections.apply(host);
+            Optional<Obstacle> objection = obstacle(round, vm, host.id());
             candidates.add(new Candidate(
                     host.id(), objection, objection.map(Obstacle::why).orElseGet(() -> speaksFor(vm, host))));
         }
         return candidates;
+    }
+
+    /** Asks what a start or a move to that host would ask. A VM that cannot move live would have to restart. */
+    private static Optional<Obstacle> obstacle(Round round, VmRecord vm, NodeId host) {
+        Choice choice = vm.phase() instanceof Phase.Stopped
+                ? Destinations.toStart(round, vm, Set.of(), Optional.of(host))
+                : Destinations.toMove(
+                        round, vm, vm.spec().leavesLive() ? MoveKind.LIVE : MoveKind.RESTART, Optional.of(host));
+        return choice instanceof Choice.Nowhere nowhere
+                ? Optional.of(nowhere.refusals().get(0))
+                : Optional.empty();
     }
 
     private static String speaksFor(VmRecord vm, Host host) {

@@ -1,12 +1,13 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
+import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
@@ -20,17 +21,17 @@ import io.drover.model.Phase;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Says for each VM whether it would run again if its host died now, and for each host whether it could be drained. It
- * goes by the records and reports alone, and moves no VM aside, as {@code drover capacity} does not.
+ * goes by the records and reports alone. A failover counts on no VM moving aside, as in {@code drover capacity}. A drain does, as in its dry run.
  *
  * @param failovers for each VM that is placed on a host and should go on running
  * @param drains for each node but the witnesses
@@ -137,17 +138,9 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
     }
 
     private static Optional<Outlook> obstacleOfVm(ClusterView view, VmRecord vm) {
-        VmSpec spec = vm.spec();
-        if (!spec.isProtected()) {
-            return Optional.of(Outlook.not(Finding.OPTED_OUT, Obstacles.notProtected(spec)));
-        } else if (!spec.failsOver()) {
-            return Optional.of(Outlook.not(Finding.OPTED_OUT, Obstacles.noAutoStart(vm.id())));
-        } else if (spec.isUnleased()) {
-            return Optional.of(Outlook.forbidden(Obstacles.notUnderLease(vm.id())));
-        }
-        return vm.failed() || FailureHistory.areTooMany(vm, view)
-                ? Optional.of(Outlook.forbidden(Obstacles.restartsUsedUp(vm.id())))
-                : Optional.empty();
+        return FailoverRules.optOut(vm.spec())
+                .map(obstacle -> Outlook.not(Finding.OPTED_OUT, obstacle))
+                .or(() -> FailoverRules.setback(view, vm).map(Outlook::forbidden));
     }
 
     /** The loss may let that partner start first, on a host without room for both. */
@@ -197,18 +190,19 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         if (!vms.isEmpty() && !NodeStates.isHeard(node, view.now())) {
             return Outlook.forbidden(Obstacles.outOfContact(node.id()));
         }
-        Map<VmId, WhatIf.Prospect> prospects = moves.prospectsOn(node.id());
-        List<Obstacle> staying = new ArrayList<>(OtherVms.left(view, node.id()));
-        for (VmRecord vm : vms) {
-            WhatIf.Prospect prospect = prospects.get(vm.id());
-            if (prospect == null && !vm.spec().isWatched()) {
-                staying.add(Obstacles.notLive(vm.spec()));
-            } else if (prospect != null && prospect.choice() instanceof Choice.Nowhere nowhere) {
-                staying.add(Remedies.noHost(view, vm.spec(), nowhere));
-            }
-        }
+        // A dry run asks every host about every VM, which is too slow for all hosts of a large cluster.
+        List<Obstacle> staying = moves.placesAllOf(node.id())
+                ? immovable(view, node.id())
+                : MovePreview.ofDrain(view, node.record()).blocked();
         return staying.isEmpty()
                 ? Outlook.possible(Optional.empty())
                 : Outlook.not(Finding.HOSTS_LACK, Obstacles.vmsStay(node.id(), staying));
+    }
+
+    private static List<Obstacle> immovable(ClusterView view, NodeId node) {
+        Stream<VmSpec> notLive =
+                wanted(view, node).stream().map(VmRecord::spec).filter(vm -> !vm.leavesLive() && !vm.isWatched());
+        return Stream.concat(OtherVms.left(view, node).stream(), notLive.map(Obstacles::notLive))
+                .toList();
     }
 }

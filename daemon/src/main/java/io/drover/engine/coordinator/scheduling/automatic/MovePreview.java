@@ -7,20 +7,26 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Links;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
 import io.drover.model.ByteCount;
+import io.drover.model.DrainStatus;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.Obstacle;
 import io.drover.model.Obstacles;
 import io.drover.model.Operation;
+import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
+import io.drover.model.Purpose;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.text.Summaries;
@@ -51,6 +57,16 @@ public final class MovePreview {
     /** Returns the moves that make room, if any, and then those of the operation, each placed after those before it. */
     public static Plan of(Round round, Operation asked) {
         return new MovePreview(round, asked.emptiesNode() ? MovePlanner.withLeavingVms(round, asked) : asked).plan();
+    }
+
+    /** Returns what the dry run of a drain without options would show. */
+    public static Plan ofDrain(ClusterView view, NodeRecord node) {
+        Round round = new Round(view);
+        Operation drain = Operation.begun(round.nextOperation(), OperationKind.DRAIN, Purpose.REQUEST, view.now())
+                .node(node.id())
+                .build();
+        round.put(node.withMode(NodeMode.PAUSED, DrainStatus.IN_PROGRESS, Optional.of(drain.id()), "", drain.actor()));
+        return of(round, drain);
     }
 
     private Plan plan() {

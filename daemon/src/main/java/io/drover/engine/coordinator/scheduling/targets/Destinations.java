@@ -159,6 +159,17 @@ public final class Destinations {
         return move(round, hosts, vm, source, Set.of(), wanted);
     }
 
+    /** Chooses a target for a VM that has an owner, if it alone, or its group, were to move in this way now. */
+    public static Choice toMove(Round round, VmRecord vm, MoveKind kind, Optional<NodeId> wanted) {
+        return move(
+                round,
+                round.hosts(),
+                vm.withSpec(vm.spec().arrivingBy(kind)),
+                vm.phase().node().orElseThrow(),
+                Set.of(),
+                wanted);
+    }
+
     private static Choice move(
             Round round, List<Host> hosts, VmRecord vm, NodeId source, Set<NodeId> barred, Optional<NodeId> wanted) {
         List<Host> others =

@@ -109,11 +109,7 @@ public final class MovePlanner {
 
     /** Returns a VM as the target of a step has to take it. */
     public static VmSpec moving(VmSpec vm, OperationStep step) {
-        return switch (step.kind()) {
-            case LIVE -> vm.takingAlong(step.storage()).carryingFiles();
-            case QUICK -> vm;
-            case RESTART -> vm.atRest();
-        };
+        return vm.takingAlong(step.storage()).arrivingBy(step.kind());
     }
 
     /** A live migration needs a slot in the cluster, one on its source and one on its target. */

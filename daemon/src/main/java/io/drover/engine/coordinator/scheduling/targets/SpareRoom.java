@@ -7,11 +7,9 @@ import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.WhatIf;
 import io.drover.model.ByteCount;
-import io.drover.model.DesiredState;
 import io.drover.model.FailureImpact;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -171,12 +169,8 @@ public final class SpareRoom {
                         // A VM that is about to move is counted on both hosts.
                         .filter(vm ->
                                 moved.contains(vm.id()) || vm.phase().nodes().contains(node))
-                        .filter(vm -> vm.desired() == DesiredState.RUNNING
-                                && vm.spec().priority() != Priority.NO_AUTO_START)
+                        .filter(FailoverRules::isPlanned)
                         .map(vm -> vm.spec().atRest())
-                        // One that cannot leave its host is named as barred.
-                        .filter(vm -> vm.isProtected()
-                                || (!vm.isWatched() && vm.traits().pin().isPresent()))
                         .toList(),
                 placements);
     }

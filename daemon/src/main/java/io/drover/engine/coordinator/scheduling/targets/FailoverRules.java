@@ -1,0 +1,44 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.model.DesiredState;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
+import io.drover.model.Priority;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.Optional;
+
+/** Says whether a VM fails over, whatever the other hosts have. All of it rests on {@link VmSpec#failsOver}. Pure. */
+public final class FailoverRules {
+    private FailoverRules() {}
+
+    /** Returns why a VM is not meant to fail over, or empty if it is. */
+    public static Optional<Obstacle> optOut(VmSpec vm) {
+        if (vm.failsOver()) {
+            return Optional.empty();
+        }
+        return Optional.of(vm.isProtected() ? Obstacles.noAutoStart(vm.id()) : Obstacles.notProtected(vm));
+    }
+
+    /** Returns why a VM that is meant to fail over would not do so now. That passes, so its room is still kept. */
+    public static Optional<Obstacle> setback(ClusterView view, VmRecord vm) {
+        if (vm.spec().isUnleased()) {
+            return Optional.of(Obstacles.notUnderLease(vm.id()));
+        }
+        return vm.failed() || FailureHistory.areTooMany(vm, view)
+                ? Optional.of(Obstacles.restartsUsedUp(vm.id()))
+                : Optional.empty();
+    }
+
+    /** Returns whether the plan for the loss of its host includes a VM. */
+    static boolean isPlanned(VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING && (vm.spec().failsOver() || isStranded(vm.spec()));
+    }
+
+    /** A VM that cannot leave its host takes no room elsewhere, but the plan names it as barred. */
+    private static boolean isStranded(VmSpec vm) {
+        return vm.traits().pin().isPresent() && !vm.isWatched() && vm.priority() != Priority.NO_AUTO_START;
+    }
+}
