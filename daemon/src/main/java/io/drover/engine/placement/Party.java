@@ -2,6 +2,7 @@ package io.drover.engine.placement;
 
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 
@@ -12,6 +13,15 @@ import java.util.Set;
  * @param companions the group's VMs that stay put; nodes with more of them are preferred
  */
 public record Party(List<VmSpec> movers, Set<VmId> companions) {
+    /** The order in which parties get their hosts: by the first VM's priority, then largest first, then by name. */
+    public static final Comparator<Party> MOST_IMPORTANT_FIRST = (one, other) -> {
+        VmSpec first = one.movers.get(0);
+        VmSpec second = other.movers.get(0);
+        int order = first.priority().compareTo(second.priority());
+        order = order != 0 ? order : Long.compare(other.memory(), one.memory());
+        return order != 0 ? order : first.id().compareTo(second.id());
+    };
+
     public Party {
         movers = List.copyOf(movers);
         companions = Set.copyOf(companions);

@@ -32,11 +32,8 @@ public final class Planner {
     /** The part of the effort that the search may take. */
     private static final int SEARCH_SHARE = 100;
 
-    private static final Comparator<Demand> MOST_IMPORTANT_FIRST = (one, other) -> {
-        int order = one.priority().compareTo(other.priority());
-        order = order != 0 ? order : Long.compare(other.memory(), one.memory());
-        return order != 0 ? order : one.first().id().compareTo(other.first().id());
-    };
+    private static final Comparator<Demand> MOST_IMPORTANT_FIRST =
+            Comparator.comparing(Demand::party, Party.MOST_IMPORTANT_FIRST);
 
     private final List<Host> hosts;
     private final Affinity affinity;

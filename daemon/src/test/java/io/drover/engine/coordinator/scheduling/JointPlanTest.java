@@ -52,6 +52,15 @@ class JointPlanTest extends AffinityRulesFixture {
     }
 
     @Test
+    void aGroupLeavesBeforeASmallerVmThatWouldTakeItsOnlyPlace() {
+        ClusterModel cluster = ClusterModel.of(3).host("hv1", 9).host("hv2", 16);
+        cluster.running("alone", "hv3", 8).running("db", "hv3", 7).running("web", "hv3", 4);
+        with(cluster, together("db", "web")).ticks(2);
+
+        assertThat(cluster.end(cluster.begin(Requests.drain("hv3"))).state()).isEqualTo(OperationState.COMPLETED);
+    }
+
+    @Test
     void drainFillsTheHostsInTheOnlyWayThatFits() {
         ClusterModel cluster = ClusterModel.of(3).host("hv1", 10).host("hv2", 10);
         List.of(5, 4, 3, 3, 3, 2)

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
+import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FailbackMode;
@@ -42,7 +43,7 @@ import java.util.stream.Stream;
  * itself use the same steps and the same choice of target. Only the operation waits for migration slots and {@link
  * Links}.
  *
- * <p>The order is priority, then largest memory, then name. Members of a group stay adjacent, and late arrivals come
+ * <p>The order is priority, then largest memory, then name. A group counts as one VM, and late arrivals come
  * last. Each round, the operation begins the steps in that order and skips those that are blocked or wait for a
  * retry.
  */
@@ -220,7 +221,7 @@ public final class MovePlanner {
         return operation.kind() == OperationKind.RESUME ? operation.node() : operation.target();
     }
 
-    /** Sorts VMs into move order, keeping the members of each group adjacent. */
+    /** Sorts VMs into move order, which is the order of a joint plan. A group counts as one VM of its whole size. */
     public static List<VmRecord> inOrder(Round round, List<VmRecord> vms) {
         List<VmRecord> sorted = inOrder(vms);
         if (round.affinity().isFree()) {
@@ -231,7 +232,12 @@ public final class MovePlanner {
             VmId first = round.affinity().group(vm.id()).first();
             groups.computeIfAbsent(first, unused -> new ArrayList<>()).add(vm);
         }
-        return groups.values().stream().flatMap(List::stream).toList();
+        return groups.values().stream()
+                .sorted(Comparator.comparing(
+                        group -> new Party(group.stream().map(VmRecord::spec).toList(), Set.of()),
+                        Party.MOST_IMPORTANT_FIRST))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /** Sorts VMs into move order: by priority, then largest memory first, then by name. */
