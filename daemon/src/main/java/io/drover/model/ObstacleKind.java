@@ -70,7 +70,7 @@ public enum ObstacleKind {
     NO_QUORUM,
     /** A rule keeps the VM with one that has no host. The cause is that VM. */
     PARTNER_WAITS,
-    /** A VM of higher priority may take the room. The cause is that VM. */
+    /** Another VM may take the room. The cause is that VM. */
     ROOM_CONTESTED,
     /** The VM starts after one that would not run. The cause is that VM. */
     DEPENDENCY;

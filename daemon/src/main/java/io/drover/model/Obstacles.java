@@ -413,13 +413,11 @@ public final class Obstacles {
                 .holding(vm);
     }
 
-    public static Obstacle roomContested(VmId vm, VmId rival) {
-        return of(
-                        ObstacleKind.ROOM_CONTESTED,
-                        rival.value(),
-                        "its room may go to " + rival + ", whose priority is higher",
-                        MAKE_ROOM)
-                .holding(vm);
+    public static Obstacle roomContested(VmSpec vm, VmSpec rival) {
+        String why = "its room may go to " + rival.id()
+                + (rival.priority() == vm.priority() ? ", so that more VMs fit" : ", whose priority is higher");
+        return of(ObstacleKind.ROOM_CONTESTED, rival.id().value(), why, MAKE_ROOM)
+                .holding(vm.id());
     }
 
     public static Obstacle dependency(VmId vm, VmId first) {

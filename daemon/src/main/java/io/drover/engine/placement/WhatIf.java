@@ -15,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
@@ -80,17 +81,25 @@ public final class WhatIf {
      * Where a VM would go.
      *
      * @param isBound whether its possible owners or the rules leave it no host, whatever the hosts have
-     * @param rival a VM of higher priority that fits nowhere, and could get this one's room if others moved aside
+     * @param rival a VM of at least its priority that fits nowhere, and could get this one's room if others moved aside
      */
-    public record Prospect(Choice choice, boolean isBound, Optional<VmId> rival) {}
+    public record Prospect(Choice choice, boolean isBound, Optional<VmSpec> rival) {}
 
-    /** Returns where each VM of a node would go if it had to leave. */
-    public Map<VmId, Prospect> prospectsOn(NodeId node) {
+    /**
+     * Returns where each VM of a node would go if it had to leave.
+     *
+     * @param makingRoom plans as the coordinator does if a VM is left out. That promises no host to a VM, but may cost one its place
+     */
+    public Map<VmId, Prospect> prospectsOn(NodeId node, BiFunction<List<Host>, List<Demand>, Solution> makingRoom) {
         Solution plan = plan(List.of(node));
+        Solution fuller = plan.left().stream().noneMatch(demand -> Placement.isPossible(demand, plan.hosts(), affinity))
+                ? plan
+                : plan(List.of(node), makingRoom);
         Map<VmId, Prospect> prospects = new HashMap<>();
-        Map<Priority, Optional<VmId>> rivals = new EnumMap<>(Priority.class);
+        Map<Priority, Optional<VmSpec>> rivals = new EnumMap<>(Priority.class);
         plan.placed().forEach(placed -> {
-            Optional<VmId> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, own));
+            Optional<VmSpec> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, own))
+                    .or(() -> successor(placed.demand(), plan, fuller));
             Prospect prospect = new Prospect(new Choice.Chosen(placed.target(), ""), false, rival);
             placed.demand().party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         });
@@ -107,11 +116,23 @@ public final class WhatIf {
         return prospects;
     }
 
-    private Optional<VmId> rival(Solution plan, Priority own) {
+    private Optional<VmSpec> rival(Solution plan, Priority own) {
         return plan.left().stream()
                 .filter(demand -> demand.priority().compareTo(own) < 0)
                 .filter(demand -> demand.memory() <= roomFor(demand, plan) && !isBarred(demand, plan.hosts()))
-                .map(demand -> demand.first().id())
+                .map(Demand::first)
+                .findFirst();
+    }
+
+    /** Returns an equally important VM that the fuller plan places instead of this demand. */
+    private static Optional<VmSpec> successor(Demand demand, Solution plan, Solution fuller) {
+        if (!fuller.left().contains(demand)) {
+            return Optional.empty();
+        }
+        return plan.left().stream()
+                .filter(other ->
+                        other.priority() == demand.priority() && !fuller.left().contains(other))
+                .map(Demand::first)
                 .findFirst();
     }
 
@@ -182,6 +203,10 @@ public final class WhatIf {
     }
 
     private Solution plan(List<NodeId> lost) {
+        return plan(lost, (rest, demands) -> new Planner(rest, affinity, node -> List.of(), EFFORT).plan(demands));
+    }
+
+    private Solution plan(List<NodeId> lost, BiFunction<List<Host>, List<Demand>, Solution> planner) {
         List<Host> rest = new ArrayList<>(hosts);
         rest.removeIf(host -> lost.contains(host.id()));
         List<VmSpec> vms = new ArrayList<>();
@@ -192,7 +217,7 @@ public final class WhatIf {
                     .flatMap(host -> remains(host).stream())
                     .forEach(rest::add);
         }
-        return new Planner(rest, affinity, node -> List.of(), EFFORT).plan(Demand.of(vms, rest, affinity));
+        return planner.apply(rest, Demand.of(vms, rest, affinity));
     }
 
     /** A VM that stays with its lost host still keeps others out of that rack or site. */

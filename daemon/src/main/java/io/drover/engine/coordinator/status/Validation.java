@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
+import io.drover.engine.coordinator.scheduling.automatic.RoomMaking;
 import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
@@ -93,14 +94,16 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         Map<NodeId, Outlook> drains = new HashMap<>();
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
-                failovers.putAll(failovers(round, node.id(), losses.prospectsOn(node.id())));
+                failovers.putAll(failovers(round, node.id(), losses));
                 drains.put(node.id(), drain(view, node, moves));
             }
         }
         return new Validation(failovers, drains);
     }
 
-    private static Map<VmId, Outlook> failovers(Round round, NodeId node, Map<VmId, WhatIf.Prospect> prospects) {
+    private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses) {
+        Map<VmId, WhatIf.Prospect> prospects =
+                losses.prospectsOn(node, (hosts, demands) -> RoomMaking.plan(round, hosts, demands));
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
         List<VmRecord> vms = wanted(round.view(), node);
         Map<VmId, Outlook> alone = new HashMap<>();
@@ -159,7 +162,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                     Remedies.noHost(view, vm, nowhere));
         }
         return prospect.rival()
-                .map(other -> Outlook.not(Finding.HOSTS_LACK, Obstacles.roomContested(vm.id(), other)))
+                .map(other -> Outlook.not(Finding.HOSTS_LACK, Obstacles.roomContested(vm, other)))
                 .orElseGet(() -> Outlook.possible(Optional.of(((Choice.Chosen) prospect.choice()).target())));
     }
 

@@ -17,7 +17,7 @@ import java.util.Set;
 import java.util.function.Function;
 
 /** Moves running VMs aside for those that fit nowhere. */
-final class RoomMaking {
+public final class RoomMaking {
     /** About 2 ms, because a full cluster repeats the plan in every round. See {@link Planner}. */
     private static final long EFFORT = 200_000;
 
@@ -26,7 +26,7 @@ final class RoomMaking {
     private RoomMaking() {}
 
     /** Plans places for the demands, with the moves of running VMs that this takes. */
-    static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
+    public static Solution plan(Round round, List<Host> hosts, List<Demand> demands) {
         Set<VmId> resting = new HashSet<>(AutoMoves.recentlyHandled(round));
         demands.forEach(demand -> resting.add(demand.first().id()));
         Function<NodeId, List<VmSpec>> movable = node -> round.vms().placedOn(node).stream()
