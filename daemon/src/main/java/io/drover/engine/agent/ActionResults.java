@@ -21,19 +21,24 @@ final class ActionResults {
 
     private static final Duration TURN_OFF_AGAIN = Duration.ofMillis(500);
 
-    /** No hypervisor call is known to have taken effect later than this after being abandoned. */
-    static final Duration LATE_START = Duration.ofMinutes(10);
-
     private static final String NO_ANSWER = "the hypervisor has not answered in time";
 
     private final CoreState core;
+    private final Recoveries recoveries;
     private final RecordReads reads;
     private final GuestPolls polls;
     private final Actions actions;
     private final LockedStorage locks;
 
-    ActionResults(CoreState core, RecordReads reads, GuestPolls polls, Actions actions, LockedStorage locks) {
+    ActionResults(
+            CoreState core,
+            Recoveries recoveries,
+            RecordReads reads,
+            GuestPolls polls,
+            Actions actions,
+            LockedStorage locks) {
         this.core = core;
+        this.recoveries = recoveries;
         this.reads = reads;
         this.polls = polls;
         this.actions = actions;
@@ -160,7 +165,7 @@ final class ActionResults {
         Duration pause = action.kind() == PendingAction.Kind.STOP_COPY ? COPY.after(++vm.copyTries) : BACK_OFF;
         vm.memory = vm.memory.withNotBefore(core.in(pause));
         if (action.isStart()) {
-            vm.memory = vm.memory.withLateStart(core.in(LATE_START));
+            vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
             count(vm, text);
         } else if (action.kind() == PendingAction.Kind.SAVE) {
             runsOn(vm, text);
@@ -172,7 +177,7 @@ final class ActionResults {
         vm.isPauseFailed |= isPause;
         if (isPause) {
             // The hypervisor may still pause the guest long after the call was abandoned.
-            core.lease.keepMark(core.in(NodeCore.CALL_TIMEOUT));
+            core.lease.keepMark(core.in(Timeouts.CALL));
         }
         if (isPause && core.lease.hasEnded(core.now)) {
             vm.letGoAgainAt = core.now;
@@ -207,7 +212,7 @@ final class ActionResults {
         reads.keep(vm, written, id);
         core.changed(vm);
         if (action.recovery().isPresent()) {
-            actions.recovered(vm, action);
+            recoveries.written(vm, action);
         } else {
             stored(vm, action, action.seen().orElseThrow(), action.store().orElseThrow());
         }

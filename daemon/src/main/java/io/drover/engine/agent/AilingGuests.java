@@ -14,9 +14,11 @@ final class AilingGuests {
     private static final BackOff DISKS = new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(16));
 
     private final CoreState core;
+    private final ClusteredGuests clustered;
 
-    AilingGuests(CoreState core) {
+    AilingGuests(CoreState core, ClusteredGuests clustered) {
         this.core = core;
+        this.clustered = clustered;
     }
 
     /** Notes an order to reset a guest. The coordinator repeats it for as long as it holds. */
@@ -39,7 +41,7 @@ final class AilingGuests {
         if (!vm.is(Vitals.STALLED) || !vm.is(GuestState.PAUSED) || core.hasRegistrations) {
             return Optional.empty();
         }
-        if (seen.record().phase() instanceof Phase.Assigned && !core.clustered.isOfOthers(vm)) {
+        if (seen.record().phase() instanceof Phase.Assigned && !clustered.isOfOthers(vm)) {
             return Optional.of(
                     new Duty.TurnOffCopy("it stood still for its disks, and the VM has changed hands since"));
         }

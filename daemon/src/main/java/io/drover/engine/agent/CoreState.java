@@ -31,7 +31,6 @@ final class CoreState {
     final Optional<LocalFolder> localFolder;
     final Duties duties;
     final LeaseHold lease = new LeaseHold();
-    final ClusteredGuests clustered = new ClusteredGuests(this);
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
     ClusterSettings settings = ClusterSettings.UNSTORED;
     Instant now = Instant.MIN;

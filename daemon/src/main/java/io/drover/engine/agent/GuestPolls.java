@@ -39,7 +39,7 @@ final class GuestPolls {
         isLookAgain = false;
         nextAt = Instant.MAX;
         looking = core.nextId();
-        givenUpAt = core.in(NodeCore.RESPONSE_TIMEOUT);
+        givenUpAt = core.in(Timeouts.RESPONSE);
         core.decide(new NodeDecision.Look(looking));
     }
 

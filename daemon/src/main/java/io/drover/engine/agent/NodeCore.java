@@ -40,14 +40,6 @@ import java.util.function.Predicate;
  * </ul>
  */
 public final class NodeCore {
-    /** Timeout for a response. After it, the record is read or the hypervisor polled again. */
-    public static final Duration RESPONSE_TIMEOUT = Duration.ofSeconds(30);
-
-    /** Timeout for a hypervisor call, on top of any shutdown grace period. The call then counts as failed. */
-    public static final Duration CALL_TIMEOUT = Duration.ofMinutes(5);
-
-    /** Time limit for saving a guest once the lease is long expired. Others may be waiting for its storage. */
-    public static final Duration SAVING = Duration.ofSeconds(20);
 
     /**
      * How long a process that succeeds another waits before trusting that a guest is off. A start requested by its
@@ -59,6 +51,7 @@ public final class NodeCore {
     private static final Duration STRANGERS = Duration.ofSeconds(10);
 
     private final CoreState core;
+    private final ClusteredGuests clustered;
     private final WatchedRecords watched;
     private final RecordReads reads;
     private final GuestPolls polls;
@@ -91,16 +84,19 @@ public final class NodeCore {
             Optional<LocalFolder> localFolder) {
         core = new CoreState(self, incarnation, isAtomic, hasRegistrations, localFolder);
         watched = new WatchedRecords(core);
-        reads = new RecordReads(core);
+        clustered = new ClusteredGuests(core);
+        reads = new RecordReads(core, clustered);
         polls = new GuestPolls(core, reads);
-        Actions actions = new Actions(core, reads);
+        Actions actions = new Actions(core);
+        Recoveries recoveries = new Recoveries(core, actions);
         locks = new LockedStorage(core);
-        results = new ActionResults(core, reads, polls, actions, locks);
-        selfFencing = new SelfFencing(core, actions);
+        results = new ActionResults(core, recoveries, reads, polls, actions, locks);
+        selfFencing = new SelfFencing(core, clustered, actions);
         starts = new StartQueue(core);
         surveys = new Surveys(core);
-        ailing = new AilingGuests(core);
-        reconciler = new VmReconciler(core, actions, results, selfFencing, starts, surveys, ailing);
+        ailing = new AilingGuests(core, clustered);
+        DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries);
+        reconciler = new VmReconciler(core, clustered, dispatch, results, selfFencing, starts, surveys, ailing);
     }
 
     /**
@@ -115,7 +111,7 @@ public final class NodeCore {
         }
         core.now = now;
         take(event);
-        core.clustered.listIfKnown();
+        clustered.listIfKnown();
         reconciler.evaluateChanged();
         starts.advance();
         reconciler.evaluateChanged();
@@ -140,7 +136,7 @@ public final class NodeCore {
             reads.read(core.tracked(hint.vm()));
         } else if (event instanceof NodeEvent.ToBeClustered expected) {
             if (core.lease.isHeld()) {
-                expected.vms().forEach(vm -> known(vm).ifPresent(core.clustered::expect));
+                expected.vms().forEach(vm -> known(vm).ifPresent(clustered::expect));
             }
         } else if (event instanceof NodeEvent.Committed committed) {
             known(committed.vm()).ifPresent(vm -> results.committed(vm, committed.id(), committed.written()));
@@ -155,7 +151,7 @@ public final class NodeCore {
             core.tracked(began.vm()).hasSession = true;
             // An incoming guest may run before its record has been read here.
             if (!began.isUnleased()) {
-                core.clustered.found(began.vm());
+                clustered.found(began.vm());
             }
         } else if (event instanceof NodeEvent.SourceGone gone) {
             known(gone.vm()).ifPresent(vm -> {
@@ -229,13 +225,13 @@ public final class NodeCore {
     }
 
     private void start(NodeEvent.Started started) {
-        core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(CALL_TIMEOUT));
-        core.clustered.start(started.clustered());
+        core.lease.start(started.isHoldMarkSet(), started.inherited(), core.in(Timeouts.CALL));
+        clustered.start(started.clustered());
         started.lateStarts().forEach((vm, until) -> {
             TrackedVm tracked = core.tracked(vm);
             tracked.memory = tracked.memory.withLateStart(until);
         });
-        core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(RESPONSE_TIMEOUT) : core.now;
+        core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(Timeouts.RESPONSE) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
         unmanagedAt = core.in(STRANGERS);
@@ -369,7 +365,7 @@ public final class NodeCore {
 
     /** Returns whether this host lists the guest as clustered, which makes it subject to the lease. */
     public boolean isListed(VmId vm) {
-        return known(vm).filter(core.clustered::isOfOthers).isEmpty();
+        return known(vm).filter(clustered::isOfOthers).isEmpty();
     }
 
     /**
@@ -379,7 +375,7 @@ public final class NodeCore {
     public boolean isExpected(VmId vm) {
         // After a move, the last poll may still show the guest here while it runs elsewhere.
         TrackedVm tracked = core.vms.get(vm);
-        return core.clustered.isExpectedForLong(vm) && tracked != null && !core.isBlind(tracked);
+        return clustered.isExpectedForLong(vm) && tracked != null && !core.isBlind(tracked);
     }
 
     /** Returns the VMs that are not running here but could start at any moment, based on the records read. */
@@ -407,7 +403,7 @@ public final class NodeCore {
         Map<VmId, Instant> late = new TreeMap<>();
         for (TrackedVm vm : core.vms.values()) {
             Optional<Instant> until = vm.call != null && vm.call.isStart()
-                    ? Optional.of(core.in(ActionResults.LATE_START))
+                    ? Optional.of(core.in(Timeouts.LATE_EFFECT))
                     : vm.memory.lateStartUntil().filter(core.now::isBefore);
             until.ifPresent(moment -> late.put(vm.id, moment));
         }

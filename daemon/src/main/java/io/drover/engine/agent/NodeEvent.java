@@ -16,7 +16,7 @@ import java.util.SortedSet;
 
 /**
  * An input to a {@link NodeCore}. A response to a {@link NodeDecision} carries that decision's id. Duplicate and late
- * responses are ignored. A request times out after {@link NodeCore#TIMEOUT}.
+ * responses are ignored. A request times out after {@link Timeouts#RESPONSE}.
  */
 public sealed interface NodeEvent {
     /** An event that comes again and again, and is no news unless the core decides something. */

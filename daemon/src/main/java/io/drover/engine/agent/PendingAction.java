@@ -74,7 +74,7 @@ record PendingAction(
 
     /** Describes what the call did, now that it has succeeded. A hypervisor turns off a guest that uses up its time. */
     String outcome(Instant now) {
-        boolean isLate = !now.isBefore(givenUpAt.minus(NodeCore.CALL_TIMEOUT));
+        boolean isLate = !now.isBefore(givenUpAt.minus(Timeouts.CALL));
         return kind == Kind.SHUT_DOWN && isLate ? "did not shut down in time and is turned off" : what;
     }
 

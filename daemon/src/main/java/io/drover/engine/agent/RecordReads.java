@@ -12,9 +12,11 @@ final class RecordReads {
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
 
     private final CoreState core;
+    private final ClusteredGuests clustered;
 
-    RecordReads(CoreState core) {
+    RecordReads(CoreState core, ClusteredGuests clustered) {
         this.core = core;
+        this.clustered = clustered;
     }
 
     /** Applies the node's assignments. */
@@ -60,7 +62,7 @@ final class RecordReads {
         }
         vm.readAt = Instant.MAX;
         vm.reading = core.nextId();
-        vm.readingGivenUpAt = core.in(NodeCore.RESPONSE_TIMEOUT);
+        vm.readingGivenUpAt = core.in(Timeouts.RESPONSE);
         core.decide(new NodeDecision.ReadRecord(vm.id, vm.reading));
     }
 
@@ -94,7 +96,7 @@ final class RecordReads {
     }
 
     private void accept(TrackedVm vm, long id, Optional<SeenVm> found) {
-        if (found.isEmpty() && core.clustered.isExpected(vm.id)) {
+        if (found.isEmpty() && clustered.isExpected(vm.id)) {
             vm.record = null;
             return;
         }
@@ -104,7 +106,7 @@ final class RecordReads {
             vm.memory = LocalGuest.UNKNOWN;
             // Neither the lease nor a Drover migration paused this guest.
             vm.isHeldByUnknown = false;
-            core.clustered.unlist(vm.id);
+            clustered.unlist(vm.id);
             return;
         }
         keep(vm, found.get(), id);
@@ -127,7 +129,7 @@ final class RecordReads {
             vm.seen = null;
             core.touch(vm); // The next poll tells the two apart.
         }
-        core.clustered.follow(vm);
+        clustered.follow(vm);
         vm.recordFrom = Math.max(vm.recordFrom, id);
         vm.isUnmanaged = false;
         if (!(found.record().phase() instanceof Phase.Migrating)) {

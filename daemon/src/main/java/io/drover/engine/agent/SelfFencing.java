@@ -18,7 +18,7 @@ import java.util.Optional;
  *   <li>Expired: any guest not yet paused is turned off, even if another call for it is in progress, unless
  *       the guard finds that it stands still.
  *   <li>Given up: paused guests are saved. This frees their storage for a new owner, and lets them continue from saved
- *       memory if there is none. A guest not saved within {@link NodeCore#SAVING} is turned off.
+ *       memory if there is none. A guest not saved within {@link Timeouts#SAVING} is turned off.
  *   <li>Regained: a paused guest is resumed if no operator paused it and a fresh read of its record still places it on
  *       this incarnation. A copy whose memory may be older than its disks is turned off. The mark is then cleared; if
  *       an earlier process set it, only once none of that process's calls can still take effect. A node that has lost
@@ -31,16 +31,18 @@ final class SelfFencing {
     private static final Duration ASK_GUARD = Duration.ofMillis(100);
 
     private final CoreState core;
+    private final ClusteredGuests clustered;
     private final Actions actions;
 
-    SelfFencing(CoreState core, Actions actions) {
+    SelfFencing(CoreState core, ClusteredGuests clustered, Actions actions) {
         this.core = core;
+        this.clustered = clustered;
         this.actions = actions;
     }
 
     /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
     boolean apply(TrackedVm vm) {
-        if (core.clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
+        if (clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
             vm.isPauseFailed = false;
             vm.savingUntil = Instant.MAX;
             return false;
@@ -65,7 +67,7 @@ final class SelfFencing {
         boolean isOwn = vm.record != null && core.isPlacedHere(vm.record) && !vm.hasSession && !vm.isHeldByPerson;
         boolean isBegun = !vm.savingUntil.equals(Instant.MAX);
         if (isOwn && !isBegun && vm.call == null && vm.cut == null) {
-            vm.savingUntil = core.in(NodeCore.SAVING);
+            vm.savingUntil = core.in(Timeouts.SAVING);
             actions.call(
                     vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
         }
@@ -124,10 +126,7 @@ final class SelfFencing {
     }
 
     private boolean isHeldByLease(TrackedVm vm) {
-        return core.lease.isMarked()
-                && vm.is(GuestState.PAUSED)
-                && !vm.isHeldByPerson
-                && !core.clustered.isOfOthers(vm);
+        return core.lease.isMarked() && vm.is(GuestState.PAUSED) && !vm.isHeldByPerson && !clustered.isOfOthers(vm);
     }
 
     /** Returns the duty for a self-fenced guest, or empty if its record requires something else first. */

@@ -39,7 +39,7 @@ final class Surveys {
 
     private void ask() {
         asked = core.nextId();
-        dueAt = core.in(NodeCore.CALL_TIMEOUT);
+        dueAt = core.in(Timeouts.CALL);
         core.decide(new NodeDecision.TakeSurvey(asked));
     }
 

@@ -19,7 +19,8 @@ final class VmReconciler {
     private Instant offIsSureFrom = Instant.MIN;
 
     private final CoreState core;
-    private final Actions actions;
+    private final ClusteredGuests clustered;
+    private final DutyDispatch dispatch;
     private final ActionResults results;
     private final SelfFencing selfFencing;
     private final StartQueue starts;
@@ -29,14 +30,16 @@ final class VmReconciler {
 
     VmReconciler(
             CoreState core,
-            Actions actions,
+            ClusteredGuests clustered,
+            DutyDispatch dispatch,
             ActionResults results,
             SelfFencing selfFencing,
             StartQueue starts,
             Surveys surveys,
             AilingGuests ailing) {
         this.core = core;
-        this.actions = actions;
+        this.clustered = clustered;
+        this.dispatch = dispatch;
         this.results = results;
         this.selfFencing = selfFencing;
         this.starts = starts;
@@ -61,7 +64,7 @@ final class VmReconciler {
     private void evaluate(TrackedVm vm) {
         vm.evaluateAt = Instant.MAX;
         if (vm.record != null) {
-            core.clustered.follow(vm);
+            clustered.follow(vm);
         }
         if (selfFencing.apply(vm)) {
             return;
@@ -107,7 +110,7 @@ final class VmReconciler {
                     if (due instanceof Duty.Start) {
                         vm.readyAt = Instant.MAX;
                     }
-                    actions.perform(vm, seen, due);
+                    dispatch.perform(vm, seen, due);
                 });
     }
 
@@ -137,7 +140,7 @@ final class VmReconciler {
 
     private Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
         boolean isHeld = selfFencing.isHeldHere(vm) && !isWatchedAndUnlisted(vm, seen);
-        Optional<Duty> next = core.clustered
+        Optional<Duty> next = clustered
                 .duty(vm, seen, isHeld)
                 .or(() -> outsideActs.duty(vm, seen, isHeld))
                 .or(() -> isHeld ? selfFencing.duty(vm, seen) : Optional.empty())
@@ -148,7 +151,7 @@ final class VmReconciler {
     }
 
     private boolean isWatchedAndUnlisted(TrackedVm vm, SeenVm seen) {
-        return seen.record().spec().isWatched() && core.clustered.isOfOthers(vm);
+        return seen.record().spec().isWatched() && clustered.isOfOthers(vm);
     }
 
     /** A guest that goes off while its host shuts down was not turned off by a person. */

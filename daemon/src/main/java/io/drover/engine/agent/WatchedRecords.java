@@ -48,7 +48,7 @@ final class WatchedRecords {
     private void begin(WatchedRecord subject, Reading reading) {
         reading.isAgain = false;
         reading.id = core.nextId();
-        reading.dueAt = core.in(NodeCore.RESPONSE_TIMEOUT);
+        reading.dueAt = core.in(Timeouts.RESPONSE);
         core.decide(new NodeDecision.Read(subject, reading.id));
     }
 

@@ -1,6 +1,6 @@
 package io.drover.node.lease;
 
-import io.drover.engine.agent.NodeCore;
+import io.drover.engine.agent.Timeouts;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.engine.lease.LeaseHolder;
@@ -29,7 +29,7 @@ record GuardNotes(GuardPage page) {
         if (latest.exists()) {
             Deadlines end = deadlines(holder.incarnation(), latest, holder.terms());
             boolean isSaving = latest.state(now) == LeaseState.GIVEN_UP;
-            page.write(isSaving ? end.clearingLater(NodeCore.SAVING) : end);
+            page.write(isSaving ? end.clearingLater(Timeouts.SAVING) : end);
         }
     }
 

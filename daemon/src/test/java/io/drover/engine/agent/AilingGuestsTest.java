@@ -49,7 +49,7 @@ class AilingGuestsTest extends NodeCoreFixture {
     @Test
     void aGuestThatWasStoppedForItsDisksGoesOnButNotOneThatAPersonHasPaused() {
         isRunningHere();
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         isFound(GuestState.PAUSED, Vitals.UNKNOWN);
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
 
@@ -61,7 +61,7 @@ class AilingGuestsTest extends NodeCoreFixture {
     @Test
     void aStalledGuestDoesNotGoOnFromOldMemory() {
         isRunningHere();
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         world.failing.put(GuestControl.RESTORE, 1);
         isFound(GuestState.PAUSED, Vitals.STALLED);
         world.failing.clear();

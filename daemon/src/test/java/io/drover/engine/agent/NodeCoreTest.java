@@ -225,7 +225,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.give(new NodeEvent.Tick());
         NodeEvent late = world.act(world.next(NodeDecision.Look.class));
         world.guests.put(VM, GuestState.PAUSED);
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         assertThat(world.core.guests()).extracting(GuestStatus::state).containsExactly(GuestState.PAUSED);
         world.give(late);
 

@@ -59,7 +59,7 @@ final class NodeFaults extends NodeWorld {
         for (int round = 0; round < 8; round++) {
             regain();
             List.copyOf(store.values()).forEach(seen -> note(seen.record()));
-            pass(NodeCore.CALL_TIMEOUT.plus(Duration.ofMinutes(5)));
+            pass(Timeouts.CALL.plus(Duration.ofMinutes(5)));
             endSessions();
             check();
         }

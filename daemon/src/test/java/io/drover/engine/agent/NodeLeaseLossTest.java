@@ -181,7 +181,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         NodeDecision.Control saving = world.next(NodeDecision.Control.class);
         assertThat(saving.action()).isEqualTo(GuestControl.SAVE);
 
-        world.pass(NodeCore.SAVING.minusSeconds(1));
+        world.pass(Timeouts.SAVING.minusSeconds(1));
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
 
@@ -194,7 +194,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         world.become(LeaseState.NONE);
         world.asked.clear();
         world.guests.put(VM, GuestState.OFF);
-        world.pass(NodeCore.CALL_TIMEOUT);
+        world.pass(Timeouts.CALL);
 
         world.become(LeaseState.HELD);
         world.settle();
@@ -252,7 +252,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         VmId second = NodeWorld.vm(2);
         world.change(world.added(second).assignedTo(SELF));
         world.settle();
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         world.guests.put(second, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         world.become(LeaseState.ENDING);
@@ -291,7 +291,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         VmId second = NodeWorld.vm(2);
         world.change(world.added(second).assignedTo(SELF));
         world.settle();
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         world.guests.put(second, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         world.become(LeaseState.ENDING);

@@ -63,7 +63,7 @@ class NodeRejoinTest extends NodeCoreFixture {
 
         assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 2));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        world.pass(NodeCore.CALL_TIMEOUT);
+        world.pass(Timeouts.CALL);
         assertThat(world.isMarked).isFalse();
     }
 
@@ -75,7 +75,7 @@ class NodeRejoinTest extends NodeCoreFixture {
         world.rejoin(Optional.empty());
         world.become(LeaseState.HELD);
         world.settle();
-        world.pass(NodeCore.CALL_TIMEOUT.minusSeconds(10));
+        world.pass(Timeouts.CALL.minusSeconds(10));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
 
         world.guests.put(VM, GuestState.PAUSED);
@@ -105,7 +105,7 @@ class NodeRejoinTest extends NodeCoreFixture {
     @Test
     void aNodeThatKnowsOfNoMarkLeavesAPausedGuestAlone() {
         isRunningHere();
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
         Instant pausesAt = world.now.plusSeconds(3);

@@ -24,7 +24,7 @@ class PausedByMigrationTest {
     @BeforeEach
     void runsHere() {
         world.runsHere(VM);
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
     }
 
     @Test

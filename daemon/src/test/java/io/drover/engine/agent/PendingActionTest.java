@@ -10,7 +10,7 @@ class PendingActionTest {
     void guestThatUsesUpItsTimeWasTurnedOffAndNotShutDown() {
         Instant limit = Instant.parse("2030-01-01T00:02:00Z");
         PendingAction stop =
-                PendingAction.call(1, PendingAction.Kind.SHUT_DOWN, "is shut down", limit.plus(NodeCore.CALL_TIMEOUT));
+                PendingAction.call(1, PendingAction.Kind.SHUT_DOWN, "is shut down", limit.plus(Timeouts.CALL));
 
         assertThat(stop.outcome(limit.minusMillis(1))).isEqualTo("is shut down");
         assertThat(stop.outcome(limit)).isEqualTo("did not shut down in time and is turned off");

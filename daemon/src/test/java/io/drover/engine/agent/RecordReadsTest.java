@@ -28,7 +28,7 @@ class RecordReadsTest {
     private static final VmRecord PLACED = ASSIGNED.claimedBy(SELF, 1);
 
     private final CoreState core = new CoreState(SELF, 1, false, false, Optional.empty());
-    private final RecordReads readings = new RecordReads(core);
+    private final RecordReads readings = new RecordReads(core, new ClusteredGuests(core));
     private final TrackedVm vm = core.tracked(VM);
 
     RecordReadsTest() {
@@ -89,7 +89,7 @@ class RecordReadsTest {
     @Test
     void whatIsNotAnsweredOrFailsIsReadAgain() {
         readings.read(vm);
-        core.now = START.plus(NodeCore.RESPONSE_TIMEOUT);
+        core.now = START.plus(Timeouts.RESPONSE);
         readings.tick(vm);
         assertThat(core.take()).containsExactly(read(1), read(2));
 

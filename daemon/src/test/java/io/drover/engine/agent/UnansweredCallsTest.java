@@ -26,7 +26,7 @@ class UnansweredCallsTest {
         VmId other = NodeWorld.vm(2);
         world.runsHere(VM);
         world.change(world.added(other).assignedTo(SELF));
-        world.pass(NodeCore.RESPONSE_TIMEOUT);
+        world.pass(Timeouts.RESPONSE);
         world.guests.put(other, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
 
@@ -48,7 +48,7 @@ class UnansweredCallsTest {
         world.become(LeaseState.NONE);
         assertThat(world.next(NodeDecision.Stop.class).grace()).isZero();
 
-        world.pass(NodeCore.CALL_TIMEOUT.plusSeconds(5));
+        world.pass(Timeouts.CALL.plusSeconds(5));
 
         assertThat(world.guest(VM)).contains(GuestState.OFF);
     }
@@ -62,7 +62,7 @@ class UnansweredCallsTest {
         }
         world.next(NodeDecision.Commit.class);
 
-        world.pass(NodeCore.RESPONSE_TIMEOUT.plusSeconds(5));
+        world.pass(Timeouts.RESPONSE.plusSeconds(5));
 
         assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 1));
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
@@ -142,7 +142,7 @@ class UnansweredCallsTest {
         world.become(LeaseState.ENDING);
         world.next(NodeDecision.Control.class);
         world.become(LeaseState.HELD);
-        world.pass(NodeCore.CALL_TIMEOUT.plusSeconds(60));
+        world.pass(Timeouts.CALL.plusSeconds(60));
 
         world.guests.put(VM, GuestState.PAUSED);
         world.pass(Duration.ofSeconds(2));
@@ -213,7 +213,7 @@ class UnansweredCallsTest {
         }
         world.next(NodeDecision.ReadRecord.class);
 
-        world.pass(NodeCore.RESPONSE_TIMEOUT.plusSeconds(1));
+        world.pass(Timeouts.RESPONSE.plusSeconds(1));
 
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
     }

@@ -48,8 +48,8 @@ class WatchedRecordsTest {
     @Test
     void whatIsNotAnsweredIsReadAgain() {
         subjects.read(WatchedRecord.NODE);
-        assertThat(subjects.dueAt()).isEqualTo(START.plus(NodeCore.RESPONSE_TIMEOUT));
-        pass(NodeCore.RESPONSE_TIMEOUT.minusMillis(1));
+        assertThat(subjects.dueAt()).isEqualTo(START.plus(Timeouts.RESPONSE));
+        pass(Timeouts.RESPONSE.minusMillis(1));
         assertThat(core.take()).containsExactly(node(1));
         pass(Duration.ofMillis(1));
         assertThat(core.take()).containsExactly(node(2));

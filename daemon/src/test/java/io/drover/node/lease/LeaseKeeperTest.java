@@ -2,7 +2,7 @@ package io.drover.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.engine.agent.NodeCore;
+import io.drover.engine.agent.Timeouts;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.model.LeaseState;
@@ -181,7 +181,7 @@ class LeaseKeeperTest extends LeaseKeeperFixture {
         loop.pass(TERMS.duration().multipliedBy(2));
 
         assertThat(heard).endsWith(LeaseState.GIVEN_UP);
-        assertThat(deadlines()).isEqualTo(before.clearingLater(NodeCore.SAVING));
+        assertThat(deadlines()).isEqualTo(before.clearingLater(Timeouts.SAVING));
     }
 
     @Test

@@ -1,0 +1,20 @@
+package io.drover.engine.agent;
+
+import java.time.Duration;
+
+/** How long an agent waits for its records and its hypervisor. */
+public final class Timeouts {
+    /** Timeout for a response. After it, the record is read or the hypervisor polled again. */
+    public static final Duration RESPONSE = Duration.ofSeconds(30);
+
+    /** Timeout for a hypervisor call, on top of any shutdown grace period. The call then counts as failed. */
+    public static final Duration CALL = Duration.ofMinutes(5);
+
+    /** Time limit for saving a guest once the lease is long expired. Others may be waiting for its storage. */
+    public static final Duration SAVING = Duration.ofSeconds(20);
+
+    /** No hypervisor call is known to have taken effect later than this after being abandoned. */
+    static final Duration LATE_EFFECT = Duration.ofMinutes(10);
+
+    private Timeouts() {}
+}
