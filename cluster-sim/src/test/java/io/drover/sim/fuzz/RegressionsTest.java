@@ -23,7 +23,7 @@ class RegressionsTest {
 
     /** Either mark alone is enough when the agent restarts after the session has ended. */
     private static final String BOTH_MARKS = """
-            vm.isHeldBySession = true;
+            vm.session.takesBack();
                     markHold();
                 }
 
@@ -31,8 +31,7 @@ class RegressionsTest {
             so the next agent resumes it too. */
                 void pausedByMigration(TrackedVm vm) {
                     noteThosePausedByPersons();
-                    vm.isHeldByPerson = false;
-                    vm.isHeldByUnknown = true;
+                    vm.hold.leftByMigration();
                     markHold();
             """;
 
@@ -97,8 +96,8 @@ class RegressionsTest {
                     "paused-transfer-after-its-attempt.yaml",
                     new PlantedMistake(
                             "a guest that arrives late is a copy that was left behind",
-                            "engine.agent.OutsideActs",
-                            "before.state() == GuestState.INCOMING &&",
+                            "engine.agent.Presence",
+                            "before == GuestState.INCOMING &&",
                             "false &&")),
             Map.entry(
                     "lease-shortened-without-voters.yaml",
@@ -112,8 +111,8 @@ class RegressionsTest {
                     new PlantedMistake(
                             "an incomplete copy proves that the guest has not run",
                             "engine.agent.ActionResults",
-                            " && vm.is(GuestState.ARRIVED)",
-                            "")),
+                            "vm.is(GuestState.ARRIVED)",
+                            "true")),
             Map.entry(
                     "new-voter-in-the-second-network.yaml",
                     new PlantedMistake(
@@ -204,7 +203,7 @@ class RegressionsTest {
                             "a recovery does not put the pause on record",
                             "engine.agent.Recoveries",
                             "core.pausedByMigration(vm);",
-                            "vm.isHeldByUnknown = true;")),
+                            "vm.hold.leftByMigration();")),
             Map.entry(
                     "paused-and-source-rejoins.yaml",
                     new PlantedMistake(

@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.BackOff;
 import io.drover.model.GuestState;
 import io.drover.model.Severity;
 import io.drover.model.Topic;
@@ -12,9 +11,6 @@ import org.jspecify.annotations.Nullable;
 final class ActionResults {
     /** Minimum delay before retrying a failed action. */
     private static final Duration BACK_OFF = Duration.ofSeconds(2);
-
-    /** A copy that must not run may be running beside the real guest, so the first retries come at once. */
-    private static final BackOff COPY = new BackOff(Duration.ofMillis(50), BACK_OFF);
 
     /** Short, because little time is left when a lease is expiring. */
     private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
@@ -51,12 +47,12 @@ final class ActionResults {
             return;
         }
         becomes(vm, action);
-        String before = vm.trouble;
-        vm.trouble = "";
-        vm.lockedTries = 0;
-        vm.copyTries = 0;
+        String before = vm.stay().trouble;
+        vm.stay().trouble = "";
+        vm.storage.end();
+        vm.retries.callSucceeded();
         if (action.kind() == PendingAction.Kind.HAND_OVER) {
-            vm.handedOver(core.now);
+            vm.handOver.succeeded(core.now);
             tellIfStale(vm, before);
         }
         if (!action.what().isEmpty()) {
@@ -68,16 +64,17 @@ final class ActionResults {
     /** Reports a stale registration. Drover does not remove it, because the running VM may use its files. */
     private void tellIfStale(TrackedVm vm, String before) {
         if (vm.isStale()) {
-            vm.trouble = "it is registered here as well, and stale: see \"Stale registrations\" in docs/hyperv.md";
-            if (!before.equals(vm.trouble)) {
-                core.tell(Severity.WARNING, Topic.VM, vm.id, vm.trouble + " (" + core.self + ")");
+            vm.stay().trouble =
+                    "it is registered here as well, and stale: see \"Stale registrations\" in docs/hyperv.md";
+            if (!before.equals(vm.stay().trouble)) {
+                core.tell(Severity.WARNING, Topic.VM, vm.id, vm.stay().trouble + " (" + core.self + ")");
             }
         }
     }
 
     /** Cancels a shutdown in progress because the VM should run again. */
     void callOff(TrackedVm vm) {
-        long id = Objects.requireNonNull(vm.call).id();
+        long id = Objects.requireNonNull(vm.pending.call()).id();
         core.decide(new NodeDecision.CallOff(id));
         core.tell(Severity.INFO, Topic.VM, vm.id, "is not stopped on " + core.self + " after all");
         vm.mayShutDownUntil = core.in(core.settings.shutdownTimeout());
@@ -86,14 +83,7 @@ final class ActionResults {
 
     /** Returns the call that a response belongs to, or null if abandoned. Either way, the guest has changed. */
     private @Nullable PendingAction ended(TrackedVm vm, long id) {
-        PendingAction action = null;
-        if (vm.call != null && vm.call.id() == id) {
-            action = vm.call;
-            vm.call = null;
-        } else if (vm.cut != null && vm.cut.id() == id) {
-            action = vm.cut;
-            vm.cut = null;
-        }
+        PendingAction action = vm.pending.endCall(id);
         core.touch(vm);
         core.changed(vm);
         polls.look();
@@ -106,25 +96,25 @@ final class ActionResults {
     private static void becomes(TrackedVm vm, PendingAction action) {
         switch (action.kind()) {
             case START, RESTORE -> {
-                vm.becomes(GuestState.RUNNING);
+                vm.identity.becomes(GuestState.RUNNING);
                 vm.memory = vm.memory.withStartable(false);
             }
-            case RESUME, RECOVERY_RESUME -> vm.becomes(GuestState.RUNNING);
-            case PAUSE -> vm.becomes(GuestState.PAUSED);
-            case SAVE, SET_ASIDE -> vm.becomes(GuestState.SAVED);
+            case RESUME, RECOVERY_RESUME -> vm.identity.becomes(GuestState.RUNNING);
+            case PAUSE -> vm.identity.becomes(GuestState.PAUSED);
+            case SAVE, SET_ASIDE -> vm.identity.becomes(GuestState.SAVED);
             case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF -> {
-                vm.becomes(GuestState.OFF);
+                vm.identity.becomes(GuestState.OFF);
                 // This stop is not a VM failure, and the VM may be asked to run again.
                 vm.memory = vm.memory.withStartable(true);
             }
-            case RESET -> vm.becomes(GuestState.OFF);
-            case FORGET -> vm.seen = null;
+            case RESET -> vm.identity.becomes(GuestState.OFF);
+            case FORGET -> vm.identity.forget();
             case RECOVERY_DESTROY -> {
                 // An incomplete copy proves nothing: a late call may have prepared it after the guest had run here.
-                if (vm.attempt != null && vm.is(GuestState.ARRIVED)) {
-                    vm.attempt = vm.attempt.destroyed();
+                if (vm.is(GuestState.ARRIVED)) {
+                    vm.attempt.copyDestroyed();
                 }
-                vm.seen = null;
+                vm.identity.forget();
             }
             case HAND_OVER, TRY_DISKS, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
                 /* A look will tell. */
@@ -143,10 +133,11 @@ final class ActionResults {
             }
             return;
         }
-        vm.lockedTries = 0;
+        vm.storage.end();
         boolean isHandOver = action.kind() == PendingAction.Kind.HAND_OVER;
-        boolean isNews = !(action.isByLease() || isHandOver) || !vm.trouble.equals(text);
-        vm.trouble = text;
+        boolean isNews =
+                !(action.isByLease() || isHandOver) || !vm.stay().trouble.equals(text);
+        vm.stay().trouble = text;
         if (isNews) {
             core.tell(
                     action.isByLease() ? Severity.ERROR : Severity.WARNING,
@@ -159,10 +150,10 @@ final class ActionResults {
             return;
         }
         if (isHandOver) {
-            vm.triedHandOver(core.now);
+            vm.handOver.backOff(core.now);
             return;
         }
-        Duration pause = action.kind() == PendingAction.Kind.STOP_COPY ? COPY.after(++vm.copyTries) : BACK_OFF;
+        Duration pause = action.kind() == PendingAction.Kind.STOP_COPY ? vm.retries.copyNotStopped() : BACK_OFF;
         vm.memory = vm.memory.withNotBefore(core.in(pause));
         if (action.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
@@ -174,41 +165,43 @@ final class ActionResults {
 
     private void selfFenceAgain(TrackedVm vm, PendingAction action) {
         boolean isPause = action.kind() == PendingAction.Kind.PAUSE;
-        vm.isPauseFailed |= isPause;
         if (isPause) {
+            vm.escalation.pauseFailed();
             // The hypervisor may still pause the guest long after the call was abandoned.
             core.lease.keepMark(core.in(Timeouts.CALL));
         }
         if (isPause && core.lease.hasEnded(core.now)) {
-            vm.letGoAgainAt = core.now;
+            vm.escalation.retryAt(core.now);
         } else {
-            vm.letGoAgainAt = core.in(isPause ? PAUSE_AGAIN : TURN_OFF_AGAIN);
+            vm.escalation.retryAt(core.in(isPause ? PAUSE_AGAIN : TURN_OFF_AGAIN));
         }
     }
 
     private void count(TrackedVm vm, String text) {
-        SeenVm latest = vm.record;
-        if (latest != null && vm.write == null && core.isPlacedHere(latest) && core.lease.mayBegin()) {
+        SeenVm latest = vm.record();
+        if (latest != null && vm.pending.write() == null && core.isPlacedHere(latest) && core.lease.mayBegin()) {
             actions.store(vm, latest, core.duties.failed(latest.record(), text, core.settings, core.now), "");
         }
     }
 
     /** Leaves a guest running after a failed save: the requester does not want a shutdown instead. */
     private void runsOn(TrackedVm vm, String text) {
-        SeenVm latest = vm.record;
-        if (latest != null && vm.write == null && core.isPlacedHere(latest) && Duties.isToBeSaved(latest.record())) {
+        SeenVm latest = vm.record();
+        if (latest != null
+                && vm.pending.write() == null
+                && core.isPlacedHere(latest)
+                && Duties.isToBeSaved(latest.record())) {
             Duty.Store store = new Duty.Store(latest.record().withoutStopRequest(), "is not saved: " + text);
             actions.store(vm, latest, store, "");
         }
     }
 
     void committed(TrackedVm vm, long id, SeenVm written) {
-        PendingAction action = vm.write;
-        if (action == null || action.id() != id) {
+        PendingAction action = vm.pending.endWrite(id);
+        if (action == null) {
             reads.read(vm);
             return;
         }
-        vm.write = null;
         reads.keep(vm, written, id);
         core.changed(vm);
         if (action.recovery().isPresent()) {
@@ -229,23 +222,21 @@ final class ActionResults {
     }
 
     void notCommitted(TrackedVm vm, long id) {
-        if (vm.write != null && vm.write.id() == id) {
-            vm.write = null;
-        }
+        vm.pending.endWrite(id);
         reads.read(vm);
     }
 
     /** Abandons calls and writes that have timed out. */
     void tick(TrackedVm vm) {
-        PendingAction call = vm.call;
+        PendingAction call = vm.pending.call();
         if (call != null && isGivenUp(call)) {
             failed(vm, call.id(), FailureKind.OTHER, NO_ANSWER, "");
         }
-        PendingAction cut = vm.cut;
+        PendingAction cut = vm.pending.cut();
         if (cut != null && isGivenUp(cut)) {
             failed(vm, cut.id(), FailureKind.OTHER, NO_ANSWER, "");
         }
-        PendingAction write = vm.write;
+        PendingAction write = vm.pending.write();
         if (write != null && isGivenUp(write)) {
             notCommitted(vm, write.id());
         }

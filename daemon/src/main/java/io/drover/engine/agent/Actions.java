@@ -27,16 +27,16 @@ final class Actions {
         if (kind == PendingAction.Kind.SAVE || kind == PendingAction.Kind.SET_ASIDE) {
             vm.mayBeSavedUntil = core.in(Timeouts.LATE_EFFECT);
         } else if (kind == PendingAction.Kind.HAND_OVER) {
-            vm.mayBeHandedOverUntil = core.in(Timeouts.LATE_EFFECT);
+            vm.handOver.begins(core.now);
         }
-        vm.call = PendingAction.call(id, kind, what, core.in(Timeouts.CALL.plus(grace)));
+        vm.pending.begin(PendingAction.call(id, kind, what, core.in(Timeouts.CALL.plus(grace))));
         core.decide(decision(vm, id, kind, grace));
     }
 
     /** Turns a guest off immediately, even if another call for it is in progress. */
     void cut(TrackedVm vm) {
         long id = core.nextId();
-        vm.cut = PendingAction.call(id, PendingAction.Kind.TURN_OFF, "", core.in(Timeouts.CALL));
+        vm.pending.begin(PendingAction.call(id, PendingAction.Kind.TURN_OFF, "", core.in(Timeouts.CALL)));
         core.decide(decision(vm, id, PendingAction.Kind.TURN_OFF, Duration.ZERO));
     }
 
@@ -84,7 +84,7 @@ final class Actions {
         if (isNew && core.isClaim(seen, next)) {
             vm.memory = vm.memory.withStartable(true);
         }
-        vm.write = action;
+        vm.pending.begin(action);
         core.decide(new NodeDecision.Commit(vm.id, action.id(), seen, next));
     }
 }

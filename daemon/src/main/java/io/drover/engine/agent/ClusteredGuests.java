@@ -47,12 +47,12 @@ final class ClusteredGuests {
 
     /** Returns whether a guest is known to be one that the lease does not cover. */
     boolean isOfOthers(TrackedVm vm) {
-        return vm.isUnmanaged || (listed == null ? isExempt(vm) : !listed.contains(vm.id));
+        return vm.known.isAbsent() || (listed == null ? isExempt(vm) : !listed.contains(vm.id));
     }
 
     /** Returns whether the record says that the lease does not cover the guest, and is not meant to. */
     private static boolean isExempt(TrackedVm vm) {
-        return vm.record != null && isExempt(vm.record.record().spec());
+        return vm.record() != null && isExempt(vm.record().record().spec());
     }
 
     private static boolean isExempt(VmSpec spec) {
@@ -66,10 +66,9 @@ final class ClusteredGuests {
     void follow(TrackedVm vm) {
         VmRecord record = vm.seenRecord().record();
         boolean isNamed = record.phase().nodes().contains(core.self);
-        boolean isVisitor =
-                core.followsOthers() && !isNamed && (vm.seen == null || vm.origin == TrackedVm.Origin.ARRIVED);
+        boolean isVisitor = core.followsOthers() && !isNamed && (vm.guest() == null || vm.presence.hasArrived());
         boolean isReliedOn = !record.spec().isUnleased() && !isVisitor;
-        boolean isWanted = record.spec().isProtected() && core.lease.isHeld() && (isNamed || vm.seen != null);
+        boolean isWanted = record.spec().isProtected() && core.lease.isHeld() && (isNamed || vm.guest() != null);
         if (isReliedOn || isWanted) {
             found(vm.id);
         }
@@ -82,15 +81,16 @@ final class ClusteredGuests {
      */
     Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
         VmRecord record = seen.record();
-        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.recordFrom) || vm.hasSession) {
+        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.session.isOpen()) {
             return Optional.empty();
         }
         if (record.spec().isUnleased() && record.spec().isProtected() && core.isPlacedHere(seen)) {
             return Optional.of(new Duty.Store(record.withSpec(record.spec().withUnleased(false)), "is protected"));
         }
         // If somebody moved it back while this host is cut off, it would be paused for nothing.
-        boolean isGone =
-                core.followsOthers() && vm.hasLeft && !record.phase().nodes().contains(core.self);
+        boolean isGone = core.followsOthers()
+                && vm.presence.isGone()
+                && !record.phase().nodes().contains(core.self);
         boolean isListed = listed != null && listed.contains(vm.id);
         return isListed && !isHeld && (isExempt(vm) || isGone) ? Optional.of(new Duty.Unlist()) : Optional.empty();
     }
@@ -105,7 +105,7 @@ final class ClusteredGuests {
     /** Lists a guest that is about to get a record. */
     void expect(TrackedVm vm) {
         expected.put(vm.id, core.in(EXPECTED));
-        vm.isUnmanaged = false;
+        vm.known.expected();
         found(vm.id);
     }
 
@@ -134,10 +134,10 @@ final class ClusteredGuests {
         }
         TreeSet<VmId> found = new TreeSet<>();
         for (TrackedVm vm : core.vms.values()) {
-            if (vm.record == null && !vm.isUnmanaged) {
+            if (vm.known.isUnknown()) {
                 return;
             }
-            if (vm.record != null && !isExempt(vm)) {
+            if (vm.record() != null && !isExempt(vm)) {
                 found.add(vm.id);
             }
         }

@@ -13,11 +13,11 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -46,7 +46,7 @@ final class CoreState {
     /** Id of the last answered poll; 0 if none. */
     long lastLook;
 
-    private final Deque<TrackedVm> changed = new ArrayDeque<>();
+    private final Set<TrackedVm> changed = new LinkedHashSet<>();
     private List<NodeDecision> decisions = new ArrayList<>();
     private long lastId;
 
@@ -95,26 +95,25 @@ final class CoreState {
             return;
         }
         for (TrackedVm vm : vms.values()) {
-            vm.isHeldByPerson = vm.is(GuestState.PAUSED)
-                    && vm.seen != null
-                    && !vm.seen.isSending()
-                    && !vm.hasSession
-                    && vm.call == null;
+            vm.hold.beforeMark(vm.is(GuestState.PAUSED)
+                    && vm.guest() != null
+                    && !vm.guest().isSending()
+                    && !vm.session.isOpen()
+                    && vm.pending.call() == null);
         }
     }
 
     /** Sets the mark until the session ends, so that the guest is resumed even if the session is cut short. */
     void heldByMigration(TrackedVm vm) {
         noteThosePausedByPersons();
-        vm.isHeldBySession = true;
+        vm.session.takesBack();
         markHold();
     }
 
     /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
     void pausedByMigration(TrackedVm vm) {
         noteThosePausedByPersons();
-        vm.isHeldByPerson = false;
-        vm.isHeldByUnknown = true;
+        vm.hold.leftByMigration();
         markHold();
     }
 
@@ -143,10 +142,7 @@ final class CoreState {
 
     /** Queues a VM to be evaluated again. */
     void changed(TrackedVm vm) {
-        if (!vm.isChanged) {
-            vm.isChanged = true;
-            changed.add(vm);
-        }
+        changed.add(vm);
     }
 
     void allChanged() {
@@ -155,22 +151,22 @@ final class CoreState {
 
     @Nullable
     TrackedVm nextChanged() {
-        TrackedVm next = changed.poll();
-        if (next != null) {
-            next.isChanged = false;
+        if (changed.isEmpty()) {
+            return null;
         }
+        TrackedVm next = changed.iterator().next();
+        changed.remove(next);
         return next;
     }
 
     /** Marks all earlier observations of the guest as stale. */
     void touch(TrackedVm vm) {
-        vm.touched = lastId;
-        vm.changedAt = lastId;
+        vm.sight.outdate(lastId);
     }
 
     /** Returns whether the guest has not been observed since it was last touched. */
     boolean isBlind(TrackedVm vm) {
-        return lastLook <= vm.touched;
+        return !vm.sight.trustsPoll(lastLook);
     }
 
     /** Returns whether the record places the VM on this incarnation. */

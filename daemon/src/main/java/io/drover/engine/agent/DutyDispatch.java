@@ -28,7 +28,7 @@ final class DutyDispatch {
         if (!isAllowed(seen, duty)) {
             return;
         }
-        if (begins(duty) && !core.lease.isFresh(vm.recordFrom)) {
+        if (begins(duty) && !core.lease.isFresh(vm.known.request())) {
             reads.read(vm);
         } else if (duty instanceof Duty.Store store) {
             actions.store(vm, seen, store, store.why());
@@ -73,10 +73,10 @@ final class DutyDispatch {
         } else if (duty instanceof Duty.Resume) {
             actions.call(vm, PendingAction.Kind.RESUME, "is resumed", Duration.ZERO);
         } else if (duty instanceof Duty.TryDisks) {
-            AilingGuests.triesDisks(vm, core.now);
+            vm.retries.triesDisks(core.now);
             actions.call(vm, PendingAction.Kind.TRY_DISKS, "", Duration.ZERO);
         } else if (duty instanceof Duty.Reset) {
-            vm.wasReset = true;
+            vm.reset.begin();
             actions.call(vm, PendingAction.Kind.RESET, "is silent, and is reset", Duration.ZERO);
         } else if (duty instanceof Duty.Stop stop && stop.grace().isZero()) {
             actions.call(vm, PendingAction.Kind.STOP, "is turned off", Duration.ZERO);
@@ -91,8 +91,8 @@ final class DutyDispatch {
 
     /** Performs an irreversible action only after a second read of the record confirms it. */
     private void destroy(TrackedVm vm, Duty duty) {
-        if (!duty.equals(vm.confirmed)) {
-            vm.toConfirm = duty;
+        if (!vm.confirmation.covers(duty)) {
+            vm.confirmation.ask(duty);
             reads.read(vm);
         } else if (duty instanceof Duty.TurnOffCopy copy) {
             core.tell(Severity.ERROR, Topic.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());

@@ -3,7 +3,6 @@ package io.drover.engine.agent;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Severity;
-import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import io.drover.model.VmId;
 import java.time.Duration;
@@ -21,10 +20,7 @@ final class GuestPolls {
 
     private final CoreState core;
     private final RecordReads reads;
-    private long looking;
-    private boolean isLookAgain;
-    private Instant givenUpAt = Instant.MAX;
-    private Instant nextAt = Instant.MAX;
+    private final Reading polling = new Reading();
 
     GuestPolls(CoreState core, RecordReads reads) {
         this.core = core;
@@ -32,37 +28,35 @@ final class GuestPolls {
     }
 
     void look() {
-        if (looking != 0) {
-            isLookAgain = true;
-            return;
+        if (polling.want()) {
+            begin();
         }
-        isLookAgain = false;
-        nextAt = Instant.MAX;
-        looking = core.nextId();
-        givenUpAt = core.in(Timeouts.RESPONSE);
-        core.decide(new NodeDecision.Look(looking));
+    }
+
+    private void begin() {
+        long id = core.nextId();
+        polling.begin(id, core.now);
+        core.decide(new NodeDecision.Look(id));
     }
 
     void answered(long id, List<GuestStatus> guests) {
-        if (id == looking) {
+        if (polling.awaits(id)) {
             see(id, guests);
             ended();
         }
     }
 
     void failed(long id) {
-        if (id == looking) {
+        if (polling.awaits(id)) {
             ended();
         }
     }
 
     private void ended() {
-        looking = 0;
-        givenUpAt = Instant.MAX;
-        if (isLookAgain) {
-            look();
+        if (polling.end()) {
+            begin();
         } else {
-            nextAt = core.in(POLL);
+            polling.plan(core.in(POLL));
         }
     }
 
@@ -76,30 +70,32 @@ final class GuestPolls {
         }
         for (TrackedVm vm : core.vms.values()) {
             // An observation made before a call ended says nothing about the state after it.
-            if (vm.call != null || vm.cut != null || vm.touched >= id) {
+            if (vm.pending.isCalling() || !vm.sight.trustsPoll(id)) {
                 continue;
             }
-            boolean wasBlind = vm.touched != 0;
-            vm.touched = 0;
-            GuestStatus before = vm.seen;
-            if (vm.see(found.getOrDefault(vm.id, List.of()))) {
+            boolean wasBlind = vm.sight.state() != Sight.State.CURRENT;
+            GuestStatus before = vm.guest();
+            if (vm.identity.see(found.getOrDefault(vm.id, List.of()))) {
                 core.tell(
                         Severity.WARNING,
                         Topic.VM,
                         vm.id,
-                        (vm.hasCopy ? "a replica or another copy of it" : "another virtual machine of this name")
+                        (vm.identity.hasCopy()
+                                        ? "a replica or another copy of it"
+                                        : "another virtual machine of this name")
                                 + " is on " + core.self + ", and is left alone");
             }
-            boolean isSame = Objects.equals(before, vm.seen);
+            boolean isSame = Objects.equals(before, vm.guest());
             if (!isSame) {
                 changes(vm, before);
                 OutsideActs.notice(core, vm, before, isFirst);
             }
-            if (vm.hasCopy && vm.record == null && !vm.isUnmanaged && vm.reading == 0) {
+            if (vm.identity.hasCopy() && vm.known.isUnknown() && !vm.reading.isUnderWay()) {
                 reads.read(vm);
             }
             noteUnexplainedPause(vm, !isSame);
-            if (isFirst || wasBlind || !isSame || vm.isWaiting) {
+            vm.sight.polled();
+            if (isFirst || wasBlind || !isSame || vm.isEvaluatedAtEachPoll) {
                 core.changed(vm);
             }
         }
@@ -108,13 +104,12 @@ final class GuestPolls {
     private void noteUnexplainedPause(TrackedVm vm, boolean isNew) {
         boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
         if (vm.is(GuestState.PAUSED) && isOfForgotten) {
-            vm.isHeldByUnknown = true;
+            vm.hold.leftByLostCall();
             // The next agent process will find saved state, and must not attribute this pause to an operator.
             core.markHold();
-        } else if (vm.is(GuestState.PAUSED) && vm.isAfterMigration) {
+        } else if (vm.is(GuestState.PAUSED) && vm.sight.state() == Sight.State.AFTER_MIGRATION) {
             core.pausedByMigration(vm);
         }
-        vm.isAfterMigration = false;
     }
 
     private void changes(TrackedVm vm, @Nullable GuestStatus before) {
@@ -124,31 +119,27 @@ final class GuestPolls {
             // The guard, or someone acting in its place, turned the guest off. This is not a VM failure.
             vm.memory = vm.memory.withStartable(true);
         }
-        if (vm.lockedTries > 0 && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
+        if (vm.storage.isWaiting() && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {
             // The registration it was waiting for has arrived.
-            vm.lockedTries = 0;
+            vm.storage.end();
             vm.memory = vm.memory.withNotBefore(core.now);
         }
         if (!vm.is(GuestState.PAUSED)) {
-            vm.isHeldByPerson = false;
-            vm.isHeldByUnknown = false;
+            vm.hold.released();
         }
-        if (vm.seen != null && vm.record == null && !vm.isUnmanaged) {
+        if (vm.guest() != null && vm.known.isUnknown()) {
             reads.read(vm);
         }
     }
 
     /** Returns when the next poll or timeout is due. */
     Instant dueAt() {
-        return TimeOrder.earlier(givenUpAt, nextAt);
+        return polling.dueAt();
     }
 
     void tick() {
-        if (!core.now.isBefore(givenUpAt)) {
-            looking = 0;
-            look();
-        } else if (!core.now.isBefore(nextAt)) {
-            look();
+        if (!core.now.isBefore(polling.dueAt())) {
+            begin();
         }
     }
 }

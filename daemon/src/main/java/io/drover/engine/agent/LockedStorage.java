@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.BackOff;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Severity;
@@ -11,16 +10,9 @@ import java.util.Optional;
 
 /** Waits for storage that is locked or away. That is not the VM's fault, so it costs the VM no attempt. */
 final class LockedStorage {
-    /** Initial and maximum delay between starts. Doubles with each attempt. */
-    private static final BackOff DELAY = new BackOff(Duration.ofMillis(500), Duration.ofSeconds(8));
-
-    /** About 40 s. */
-    private static final int RETRIES = 8;
 
     /** A file server keeps a dead client's handles for up to five minutes after it has noticed the loss. */
     private static final Duration HANDLES_KEPT = Duration.ofMinutes(8);
-
-    private static final Duration CLOSE_AGAIN = Duration.ofSeconds(10);
 
     private final CoreState core;
 
@@ -35,17 +27,17 @@ final class LockedStorage {
         if (!isAway && kind != FailureKind.STORAGE_LOCKED && !(kind == FailureKind.IMPORT_FAILED && dead.isPresent())) {
             return false;
         }
-        if (vm.lockedTries == 0) {
+        if (!vm.storage.isWaiting()) {
             core.tell(Severity.WARNING, Topic.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
         }
-        vm.lockedBy = isAway
+        String awaited = isAway
                 ? "its storage to return"
                 : dead.map(node -> "the file server to close the files that " + node
                                 + " had open, which can take five minutes")
                         .orElse("another host to release its storage");
-        vm.trouble = "waiting for " + vm.lockedBy + " (" + text + ")";
-        vm.lockedTries++;
-        vm.memory = vm.memory.withNotBefore(core.in(DELAY.after(vm.lockedTries)));
+        vm.stay().trouble = "waiting for " + awaited + " (" + text + ")";
+        Duration pause = vm.storage.failed(awaited);
+        vm.memory = vm.memory.withNotBefore(core.in(pause));
         return true;
     }
 
@@ -55,24 +47,23 @@ final class LockedStorage {
      */
     boolean isInVain(TrackedVm vm) {
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
-        return vm.lockedTries > RETRIES
+        return vm.storage.state() == StorageWait.State.OVERDUE
                 && isRegistered
-                && !(vm.isRegisteredAnew && deadHost(vm).isPresent());
+                && !(vm.stay().isRegisteredAnew && deadHost(vm).isPresent());
     }
 
     /** Has the files of a VM closed, if it waits for them and its former host is proved dead. */
     void closeHandles(TrackedVm vm) {
-        SeenVm seen = vm.record;
-        boolean isWaiting = vm.lockedTries > 0 && seen != null && core.isPlacedHere(seen) && core.lease.mayBegin();
-        if (isWaiting && !core.now.isBefore(vm.closeHandlesAt)) {
-            vm.closeHandlesAt = core.in(CLOSE_AGAIN);
+        SeenVm seen = vm.record();
+        boolean mayStart = seen != null && core.isPlacedHere(seen) && core.lease.mayBegin();
+        if (mayStart && vm.storage.takeTurnToClose(core.now)) {
             core.decide(new NodeDecision.CloseHandles(vm.seenRecord().record().spec()));
         }
     }
 
     /** Returns the node that the VM has just been failed over from, while a file server may still keep its handles. */
     private Optional<NodeId> deadHost(TrackedVm vm) {
-        return Optional.ofNullable(vm.record)
+        return Optional.ofNullable(vm.record())
                 .flatMap(seen -> seen.record().lastFailover())
                 .filter(failover ->
                         core.hasRegistrations && core.now.isBefore(failover.at().plus(HANDLES_KEPT)))

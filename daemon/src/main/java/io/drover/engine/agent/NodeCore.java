@@ -148,14 +148,14 @@ public final class NodeCore {
             known(failed.vm())
                     .ifPresent(vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
         } else if (event instanceof NodeEvent.MigrationBegan began) {
-            core.tracked(began.vm()).hasSession = true;
+            core.tracked(began.vm()).session.began();
             // An incoming guest may run before its record has been read here.
             if (!began.isUnleased()) {
                 clustered.found(began.vm());
             }
         } else if (event instanceof NodeEvent.SourceGone gone) {
             known(gone.vm()).ifPresent(vm -> {
-                vm.withoutSource = new LocalGuest.Attempt(gone.operation(), gone.attempt());
+                vm.attempt.sourceGone(new LocalGuest.Attempt(gone.operation(), gone.attempt()));
                 core.changed(vm);
             });
         } else if (event instanceof NodeEvent.MigrationHolds holds) {
@@ -186,7 +186,7 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.ToBeReset silent) {
             silent.vms().forEach(vm -> known(vm).ifPresent(ailing::order));
         } else if (event instanceof NodeEvent.Ready ready) {
-            known(ready.vm()).ifPresent(vm -> vm.signAwaitedUntil = Instant.MIN);
+            known(ready.vm()).ifPresent(vm -> vm.warmUp.signSeen());
         } else if (event instanceof NodeEvent.Revoked) {
             isRevoked = true;
             watched.read(WatchedRecord.NODE);
@@ -261,7 +261,7 @@ public final class NodeCore {
     /** Reevaluates every guest after the lease state has changed. */
     private void standingChanged() {
         for (TrackedVm vm : core.vms.values()) {
-            vm.letGoAgainAt = Instant.MIN;
+            vm.escalation.retryAt(Instant.MIN);
             core.changed(vm);
         }
         polls.look();
@@ -328,13 +328,9 @@ public final class NodeCore {
     }
 
     private void migrationEnded(TrackedVm vm) {
-        vm.hasSession = false;
-        vm.isHeldBySession = false;
-        vm.isAfterMigration = true;
-        if (vm.attempt != null) {
-            vm.attempt = vm.attempt.over();
-        }
-        core.touch(vm);
+        vm.session.ended();
+        vm.attempt.sessionEnded();
+        vm.sight.migrationEnded(core.lastId());
         polls.look();
         reads.read(vm);
         core.changed(vm);
@@ -380,16 +376,16 @@ public final class NodeCore {
 
     /** Returns the VMs that are not running here but could start at any moment, based on the records read. */
     public List<VmId> mayStart() {
-        return names(vm ->
-                !vm.is(GuestState.RUNNING) && (vm.isStarting() || (vm.record != null && core.isPlacedHere(vm.record))));
+        return names(vm -> !vm.is(GuestState.RUNNING)
+                && (vm.pending.isStarting() || (vm.record() != null && core.isPlacedHere(vm.record()))));
     }
 
     /** Returns the known status of each guest on this host, sorted by name. */
     public Collection<GuestStatus> guests() {
         List<GuestStatus> guests = new ArrayList<>(core.vms.size());
         for (TrackedVm vm : core.vms.values()) {
-            if (vm.seen != null) {
-                guests.add(vm.seen);
+            if (vm.guest() != null) {
+                guests.add(vm.guest());
             }
         }
         return guests;
@@ -402,7 +398,7 @@ public final class NodeCore {
     public Map<VmId, Instant> lateStarts() {
         Map<VmId, Instant> late = new TreeMap<>();
         for (TrackedVm vm : core.vms.values()) {
-            Optional<Instant> until = vm.call != null && vm.call.isStart()
+            Optional<Instant> until = vm.pending.isStarting()
                     ? Optional.of(core.in(Timeouts.LATE_EFFECT))
                     : vm.memory.lateStartUntil().filter(core.now::isBefore);
             until.ifPresent(moment -> late.put(vm.id, moment));
@@ -421,13 +417,13 @@ public final class NodeCore {
 
     /** Returns what the host has to offer, without the shares that it does not reach. */
     public HostAbilities abilities() {
-        List<VmId> copies = names(vm -> vm.hasCopy && vm.record != null);
+        List<VmId> copies = names(vm -> vm.identity.hasCopy() && vm.record() != null);
         return copies.isEmpty() ? surveys.abilities() : surveys.abilities().withCopies(Set.copyOf(copies));
     }
 
     /** Returns the VMs that have no guest here, because they wait for their files or their dependencies. */
     public List<VmId> awaiting() {
-        return names(vm -> vm.seen == null && !vm.waitsFor().isEmpty());
+        return names(vm -> vm.guest() == null && !vm.waitsFor().isEmpty());
     }
 
     /** Returns what has to end before a VM can be started or moved, or an empty string. */
@@ -439,7 +435,7 @@ public final class NodeCore {
     public boolean isWarmingUp(VmId vm) {
         return known(vm)
                 .filter(found -> found.is(GuestState.RUNNING))
-                .filter(found -> core.now.isBefore(found.readyAt) || core.now.isBefore(found.signAwaitedUntil))
+                .filter(found -> found.warmUp.isUnderWay(core.now))
                 .isPresent();
     }
 
@@ -447,7 +443,7 @@ public final class NodeCore {
     public Map<VmId, ReadySign> awaitedPorts() {
         Map<VmId, ReadySign> ports = new TreeMap<>();
         core.vms.values().stream()
-                .filter(vm -> core.now.isBefore(vm.signAwaitedUntil) && vm.record != null && vm.is(GuestState.RUNNING))
+                .filter(vm -> vm.warmUp.awaitsSign(core.now) && vm.record() != null && vm.is(GuestState.RUNNING))
                 .forEach(vm -> ports.put(vm.id, vm.seenRecord().record().spec().readyWhen()));
         ports.values().removeIf(sign -> !sign.isPort());
         return ports;
@@ -459,12 +455,12 @@ public final class NodeCore {
 
     /** Returns the newest record of a VM known to this node. */
     public Optional<SeenVm> record(VmId vm) {
-        return known(vm).map(found -> found.record);
+        return known(vm).map(TrackedVm::record);
     }
 
     /** Returns the VM's current problem on this node, or an empty string. */
     public String trouble(VmId vm) {
-        return known(vm).map(found -> found.trouble).orElse("");
+        return known(vm).map(found -> found.stay().trouble).orElse("");
     }
 
     /** Returns the cluster settings as last read. */

@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.engine.agent.TrackedVm.Origin;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
@@ -9,7 +8,6 @@ import io.drover.model.OutsideAct;
 import io.drover.model.OutsideAct.Kind;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;
-import io.drover.model.TimeOrder;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
@@ -39,44 +37,36 @@ final class OutsideActs {
 
     /** Notes what a poll shows of others' acts. Drover's own calls have changed {@code before} already. */
     static void notice(CoreState core, TrackedVm vm, @Nullable GuestStatus before, boolean isFirstPoll) {
-        GuestStatus now = vm.seen;
-        boolean mayBeHandedOver =
-                before != null && !before.state().isInMemory() && core.now.isBefore(vm.mayBeHandedOverUntil);
-        vm.hasLeft = now == null;
-        vm.hasVanished = now == null && !vm.hasSession && !vm.isAfterMigration && !mayBeHandedOver;
+        GuestStatus now = vm.guest();
         if (now == null) {
-            vm.origin = Origin.UNKNOWN;
-        } else if (before == null) {
-            vm.origin = isFirstPoll ? Origin.UNKNOWN : Origin.ARRIVED;
-            vm.isRegisteredAnew = !isFirstPoll;
-            vm.appearedAt = isFirstPoll ? 0 : core.lastId();
-        } else if (!before.state().isInMemory() && now.state().isInMemory()) {
-            vm.origin = vm.origin == Origin.ARRIVED ? Origin.ARRIVED : Origin.UNKNOWN;
-            vm.appearedAt = core.lastId();
-        } else if (before.state() == GuestState.INCOMING && (vm.is(GuestState.RUNNING) || vm.is(GuestState.PAUSED))) {
-            // Its attempt may be over: a hypervisor can begin a transfer long after the call.
-            vm.origin = Origin.ARRIVED;
-            vm.appearedAt = core.lastId();
+            boolean mayBeHandedOver =
+                    before != null && !before.state().isInMemory() && vm.handOver.mayTakeEffect(core.now);
+            vm.presence.went(vm.session.isOpen() || vm.sight.state() == Sight.State.AFTER_MIGRATION || mayBeHandedOver);
+        } else if (before != null) {
+            vm.presence.changed(before.state(), now.state(), core.lastId());
+        } else if (!isFirstPoll) {
+            vm.presence.arrived(core.lastId());
+            vm.stay().isRegisteredAnew = true;
         }
         if (before == null || now == null || before.state() != now.state()) {
-            vm.changedAt = core.lastId();
+            vm.sight.outdateSurveys(core.lastId());
             boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.lease.isMarked() || core.isHostLeaving;
-            vm.isSavedByOthers =
+            vm.stay().isSavedByOthers =
                     vm.is(GuestState.SAVED) && before != null && before.state().isInMemory() && !mayBeOwn;
         }
     }
 
     /** Returns whether somebody else has brought the guest here, where its record does not place it. */
     boolean isStray(TrackedVm vm) {
-        if (!core.followsOthers() || vm.record == null || vm.origin == Origin.OWN || vm.isAmbiguous) {
+        if (!core.followsOthers() || vm.record() == null || vm.presence.isOwn() || vm.identity.isAmbiguous()) {
             return false;
         }
         // Memory that was saved, or paused for a lease, may be older than the disks, unless it has just come with the
         // VM.
-        boolean hasJustCome = vm.origin == Origin.ARRIVED && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
+        boolean hasJustCome = vm.presence.hasArrived() && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
         boolean isPausedByHand = vm.is(GuestState.PAUSED) && !selfFencing.isHeldHere(vm);
         return (vm.is(GuestState.RUNNING) || hasJustCome || isPausedByHand)
-                && !vm.record.record().phase().nodes().contains(core.self);
+                && !vm.record().record().phase().nodes().contains(core.self);
     }
 
     /**
@@ -89,13 +79,14 @@ final class OutsideActs {
         Phase phase = record.phase();
         boolean isReceived =
                 phase instanceof Phase.Migrating move && move.target().equals(core.self);
-        if (vm.seen != null && vm.origin != Origin.OWN && (core.isPlacedHere(seen) || isReceived)) {
+        if (vm.guest() != null && (core.isPlacedHere(seen) || isReceived)) {
             acknowledge(vm);
         }
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
-            vm.hasVanished = false; // The cluster is bringing the VM here, so it knows that it is not.
+            vm.presence.expected();
         }
-        if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
+        if (vm.session.isOpen()
+                || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
             return Optional.empty();
         } else if (core.isPlacedHere(seen)) {
             return asOwner(vm, record, isHeld);
@@ -110,17 +101,16 @@ final class OutsideActs {
         return record.spec().isWatched() || record.has(Kind.TAKEN_AWAY) || isBusy ? LEAVE_ALONE : Optional.empty();
     }
 
-    /** A record from before the guest appeared may be outdated: the VM may have been given up, and brought back. */
+    /** Has the record read again if it is too old to make the guest this node's own. */
     private void acknowledge(TrackedVm vm) {
-        if (vm.recordFrom > vm.appearedAt) {
-            vm.origin = Origin.OWN;
-        } else if (core.followsOthers()) {
-            vm.readAt = TimeOrder.earlier(vm.readAt, core.in(READ_EVERY));
+        vm.presence.acknowledge(vm.known.request());
+        if (!vm.presence.isOwn() && core.followsOthers()) {
+            vm.reading.plan(core.in(READ_EVERY));
         }
     }
 
     private Optional<Duty> asFinder(TrackedVm vm, VmRecord record) {
-        vm.readAt = TimeOrder.earlier(vm.readAt, core.in(READ_EVERY));
+        vm.reading.plan(core.in(READ_EVERY));
         boolean isDoubled = record.outsideAct().equals(Optional.of(new OutsideAct(Kind.DOUBLED, core.self)));
         return isDoubled && !vm.is(GuestState.SAVED) && !record.spec().isWatched()
                 ? Optional.of(new Duty.TurnOffCopy("its owner has it in memory too"))
@@ -128,7 +118,7 @@ final class OutsideActs {
     }
 
     private Optional<Duty> asOwner(TrackedVm vm, VmRecord record, boolean isHeld) {
-        if (vm.hasVanished && core.followsOthers()) {
+        if (vm.presence.hasVanished() && core.followsOthers()) {
             return store(
                     record.stopped(core.self).withOutsideAct(Kind.TAKEN_AWAY, core.self),
                     "has gone from " + core.self + ": somebody has moved or removed it");
@@ -139,15 +129,15 @@ final class OutsideActs {
                     ? store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder)
                     : store(record.stopped(core.self), "is given up by " + core.self + ", because it is on " + finder);
         }
-        if (vm.hasCopy && vm.seen == null && core.followsOthers()) {
+        if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
             return store(record.stopped(core.self), "is given back, because " + core.self + " has another copy of it");
         }
         if (isHeld) {
             return Optional.empty();
         }
         boolean isTurnedOff = record.stopRequest().filter(StopRequest::turnOff).isPresent();
-        if (vm.seen != null
-                && !vm.seen.busyWith().isEmpty()
+        if (vm.guest() != null
+                && !vm.guest().busyWith().isEmpty()
                 && !isTurnedOff
                 && record.storageMove().isEmpty()) {
             return LEAVE_ALONE;
@@ -171,10 +161,10 @@ final class OutsideActs {
 
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
         if (record.has(Kind.SAVED)) {
-            vm.isSavedByOthers = false;
+            vm.stay().isSavedByOthers = false;
             return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
         }
-        return vm.isSavedByOthers && core.followsOthers() && Duties.isToRun(record)
+        return vm.stay().isSavedByOthers && core.followsOthers() && Duties.isToRun(record)
                 ? store(record.withOutsideAct(Kind.SAVED, core.self), "was saved by somebody else, and stays so")
                 : Optional.empty();
     }

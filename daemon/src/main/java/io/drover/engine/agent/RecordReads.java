@@ -2,9 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.Assignments;
 import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /** Reads VM records, one read at a time per VM. A notification during a read triggers one more. */
@@ -25,16 +23,18 @@ final class RecordReads {
         core.isFollowing = true;
         assignments.byVm().forEach((id, assignment) -> {
             TrackedVm vm = core.tracked(id);
-            boolean isNew = !vm.isAssigned();
-            vm.assignedRevision = assignment.revision();
-            vm.isInherited |= isFirst;
-            if (isNew || !vm.isAsNewAs(assignment)) {
+            boolean isNew = !vm.known.isAssigned();
+            vm.known.assign(assignment);
+            if (isFirst) {
+                vm.attempt.inherit();
+            }
+            if (isNew || !vm.known.isAsNewAsAssigned()) {
                 read(vm);
             }
         });
         for (TrackedVm vm : core.vms.values()) {
-            if (vm.isAssigned() && !assignments.byVm().containsKey(vm.id)) {
-                vm.assignedRevision = -1;
+            if (vm.known.isAssigned() && !assignments.byVm().containsKey(vm.id)) {
+                vm.known.assign(null);
                 read(vm);
             }
         }
@@ -49,103 +49,83 @@ final class RecordReads {
 
     void readUnmanaged() {
         for (TrackedVm vm : core.vms.values()) {
-            if (!vm.isAssigned() && (vm.seen != null || vm.hasCopy)) {
+            if (!vm.known.isAssigned() && (vm.guest() != null || vm.identity.hasCopy())) {
                 read(vm);
             }
         }
     }
 
     void read(TrackedVm vm) {
-        if (vm.reading != 0) {
-            vm.isReadAgain = true;
-            return;
+        if (vm.reading.want()) {
+            begin(vm);
         }
-        vm.readAt = Instant.MAX;
-        vm.reading = core.nextId();
-        vm.readingGivenUpAt = core.in(Timeouts.RESPONSE);
-        core.decide(new NodeDecision.ReadRecord(vm.id, vm.reading));
+    }
+
+    private void begin(TrackedVm vm) {
+        long id = core.nextId();
+        vm.reading.begin(id, core.now);
+        core.decide(new NodeDecision.ReadRecord(vm.id, id));
     }
 
     void answered(TrackedVm vm, long id, Optional<SeenVm> found) {
-        if (id != vm.reading) {
+        if (!vm.reading.awaits(id)) {
             return;
         }
-        ended(vm);
-        if (vm.isReadAgain) {
-            vm.isReadAgain = false;
-            read(vm);
+        boolean wasOvertaken = vm.reading.end();
+        if (wasOvertaken) {
+            begin(vm);
             return;
         }
         accept(vm, id, found);
-        vm.confirmed = vm.toConfirm;
-        vm.toConfirm = null;
+        vm.confirmation.recordRead();
         core.changed(vm);
     }
 
     void failed(TrackedVm vm, long id) {
-        if (id == vm.reading) {
-            ended(vm);
-            vm.isReadAgain = false;
-            vm.readAt = core.in(BACK_OFF);
+        if (vm.reading.awaits(id)) {
+            vm.reading.end();
+            vm.reading.plan(core.in(BACK_OFF));
         }
-    }
-
-    private static void ended(TrackedVm vm) {
-        vm.reading = 0;
-        vm.readingGivenUpAt = Instant.MAX;
     }
 
     private void accept(TrackedVm vm, long id, Optional<SeenVm> found) {
-        if (found.isEmpty() && clustered.isExpected(vm.id)) {
-            vm.record = null;
-            return;
-        }
-        vm.isUnmanaged = found.isEmpty();
         if (found.isEmpty()) {
-            vm.record = null;
+            vm.known.notFound();
+            if (clustered.isExpected(vm.id)) {
+                vm.known.expected();
+                return;
+            }
             vm.memory = LocalGuest.UNKNOWN;
-            // Neither the lease nor a Drover migration paused this guest.
-            vm.isHeldByUnknown = false;
+            vm.hold.unmanaged();
             clustered.unlist(vm.id);
             return;
         }
         keep(vm, found.get(), id);
-        if (vm.hasSession) {
+        if (vm.session.isOpen()) {
             core.decide(new NodeDecision.HintMigration(vm.id));
         }
     }
 
     /** Keeps a record that was read or written, unless a newer one is known. */
     void keep(TrackedVm vm, SeenVm found, long id) {
-        if (vm.record != null && found.isOlderThan(vm.record)) {
+        if (vm.record() != null && found.isOlderThan(vm.record())) {
             return;
         }
-        boolean wasAsked = vm.record != null && vm.record.record().has(OutsideAct.Kind.FOUND);
-        vm.keep(found, core.self);
+        boolean wasAsked = vm.record() != null && vm.record().record().has(OutsideAct.Kind.FOUND);
+        vm.keep(found, id, core.self);
         if (found.record().has(OutsideAct.Kind.FOUND) && !wasAsked) {
             core.touch(vm); // The answer must come from a poll that begins after the question.
         }
-        if (vm.isMistaken()) {
-            vm.seen = null;
+        if (vm.identity.dropIfMistaken()) {
             core.touch(vm); // The next poll tells the two apart.
         }
         clustered.follow(vm);
-        vm.recordFrom = Math.max(vm.recordFrom, id);
-        vm.isUnmanaged = false;
-        if (!(found.record().phase() instanceof Phase.Migrating)) {
-            vm.isInherited = false;
-            vm.attempt = null;
-        }
     }
 
     /** Retries a read that has timed out, or starts one that is due. */
     void tick(TrackedVm vm) {
-        if (!core.now.isBefore(vm.readingGivenUpAt)) {
-            ended(vm);
-            vm.isReadAgain = false;
-            read(vm);
-        } else if (!core.now.isBefore(vm.readAt)) {
-            read(vm);
+        if (!core.now.isBefore(vm.reading.dueAt())) {
+            begin(vm);
         }
     }
 }

@@ -19,16 +19,15 @@ final class Recoveries {
 
     /** Starts sending a guest, at most once per attempt. */
     void send(TrackedVm vm, SeenVm seen, Phase.Migrating migration) {
-        vm.memory = vm.memory.withSeen(new LocalGuest.Attempt(migration.operation(), migration.attempt()));
+        LocalGuest.Attempt attempt = new LocalGuest.Attempt(migration.operation(), migration.attempt());
+        vm.memory = vm.memory.withSeen(attempt);
+        vm.attempt.meet(attempt, core.now);
         // After an agent restart mid-migration, there is no way to tell whether this attempt had begun.
-        boolean isOld = vm.isInherited;
-        vm.isInherited = false;
-        vm.attempt = new TrackedVm.Try(migration.operation(), migration.attempt(), isOld, core.now, false);
-        if (isOld) {
+        if (!vm.attempt.isNew()) {
             core.changed(vm);
             return;
         }
-        vm.hasSession = true;
+        vm.session.began();
         core.decide(new NodeDecision.BeginSend(seen));
     }
 
@@ -50,7 +49,7 @@ final class Recoveries {
             }
             actions.recover(vm, seen, write);
         } else {
-            vm.isWaiting = true;
+            vm.isEvaluatedAtEachPoll = true;
         }
     }
 
@@ -63,23 +62,20 @@ final class Recoveries {
         boolean hasDestroyed = false;
         Duration waited = Duration.ZERO;
         if (seen.record().phase() instanceof Phase.Migrating migrating) {
-            TrackedVm.Try known = vm.attempt;
-            if (known == null || !known.is(migrating)) {
-                known = new TrackedVm.Try(migrating.operation(), migrating.attempt(), vm.isInherited, core.now, false);
-                vm.isInherited = false;
-                vm.attempt = known;
-                if (known.isOld()) {
+            LocalGuest.Attempt attempt = new LocalGuest.Attempt(migrating.operation(), migrating.attempt());
+            if (!vm.attempt.is(attempt)) {
+                vm.attempt.meet(attempt, core.now);
+                if (!vm.attempt.isNew()) {
                     core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
                 }
             }
-            isNew = !known.isOld();
-            hasDestroyed = known.hasDestroyed();
-            boolean isInVain = vm.isOff()
-                    && new LocalGuest.Attempt(migrating.operation(), migrating.attempt()).equals(vm.withoutSource);
-            waited = isInVain ? Recovery.OFFER_TIMEOUT : Duration.between(known.since(), core.now);
+            isNew = vm.attempt.isNew();
+            hasDestroyed = vm.attempt.hasDestroyed();
+            boolean isInVain = vm.isOff() && vm.attempt.hasLostSource();
+            waited = isInVain ? Recovery.OFFER_TIMEOUT : Duration.between(vm.attempt.since(), core.now);
         }
         return new Recovery.Situation(
-                vm.state(), vm.seen != null && vm.seen.isSending(), isNew, waited, core.isAtomic, hasDestroyed);
+                vm.state(), vm.guest() != null && vm.guest().isSending(), isNew, waited, core.isAtomic, hasDestroyed);
     }
 
     /** Continues after a recovery's write has been stored. */
@@ -92,17 +88,16 @@ final class Recoveries {
         // Otherwise, including when the lease was lost meanwhile, the next poll and the record decide what follows.
         if (write.isResuming()
                 && core.lease.mayBegin()
-                && core.lease.isFresh(vm.recordFrom)
+                && core.lease.isFresh(vm.known.request())
                 && isUnchanged(vm, write)) {
             actions.call(vm, PendingAction.Kind.RECOVERY_RESUME, "", Duration.ZERO);
         }
     }
 
     private static boolean isUnchanged(TrackedVm vm, Recovery.Write write) {
-        return vm.call == null
-                && vm.cut == null
-                && vm.record != null
-                && vm.record.record().revision() == write.next().revision();
+        return !vm.pending.isCalling()
+                && vm.record() != null
+                && vm.record().record().revision() == write.next().revision();
     }
 
     private void tell(TrackedVm vm, Severity severity, String text) {

@@ -7,7 +7,6 @@ import io.drover.model.StopRequest;
 import io.drover.model.TimeOrder;
 import io.drover.model.Topic;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Optional;
 
 /**
@@ -43,15 +42,17 @@ final class SelfFencing {
     /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
     boolean apply(TrackedVm vm) {
         if (clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
-            vm.isPauseFailed = false;
-            vm.savingUntil = Instant.MAX;
+            vm.escalation.mayRun();
             return false;
         }
         if (vm.is(GuestState.RUNNING)) {
             stopExecuting(vm);
             return true;
         }
-        if (vm.is(GuestState.PAUSED) && vm.seen != null && vm.seen.isSending() && !core.lease.hasGivenUp(core.now)) {
+        if (vm.is(GuestState.PAUSED)
+                && vm.guest() != null
+                && vm.guest().isSending()
+                && !core.lease.hasGivenUp(core.now)) {
             // Paused for the migration's final copy, the guest would resume by itself if that failed.
             pause(vm);
             return true;
@@ -64,24 +65,28 @@ final class SelfFencing {
     }
 
     private void freeStorage(TrackedVm vm) {
-        boolean isOwn = vm.record != null && core.isPlacedHere(vm.record) && !vm.hasSession && !vm.isHeldByPerson;
-        boolean isBegun = !vm.savingUntil.equals(Instant.MAX);
-        if (isOwn && !isBegun && vm.call == null && vm.cut == null) {
-            vm.savingUntil = core.in(Timeouts.SAVING);
+        boolean isOwn = vm.record() != null
+                && core.isPlacedHere(vm.record())
+                && !vm.session.isOpen()
+                && !vm.hold.mayBeByPerson();
+        if (isOwn && !vm.escalation.hasTriedSave() && !vm.pending.isCalling()) {
+            vm.escalation.saveBegins(core.now);
             actions.call(
                     vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
         }
-        boolean isSaving =
-                vm.call != null && vm.call.kind() == PendingAction.Kind.SET_ASIDE && core.now.isBefore(vm.savingUntil);
+        boolean isSaving = vm.pending.call() != null
+                && vm.pending.call().kind() == PendingAction.Kind.SET_ASIDE
+                && core.now.isBefore(vm.escalation.savingUntil());
         if (isSaving) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.savingUntil);
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.escalation.savingUntil());
         } else {
             turnOff(vm, "its lease has been gone for too long to keep a paused copy");
         }
     }
 
     private void stopExecuting(TrackedVm vm) {
-        boolean isOverdue = core.lease.hasEnded(core.now) && (vm.call != null || vm.isPauseFailed);
+        boolean isOverdue =
+                core.lease.hasEnded(core.now) && (vm.pending.call() != null || vm.escalation.hasFailedPause());
         if (isOverdue && core.isHeldByGuard) {
             // An agent that wakes from a stall has not seen yet that the guest is paused.
             vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, core.in(ASK_GUARD));
@@ -97,14 +102,14 @@ final class SelfFencing {
     }
 
     private void pause(TrackedVm vm) {
-        if (vm.call == null && vm.cut == null && isDue(vm)) {
+        if (!vm.pending.isCalling() && isDue(vm)) {
             core.markHold();
             actions.call(vm, PendingAction.Kind.PAUSE, "is paused because the lease is expiring", Duration.ZERO);
         }
     }
 
     private void turnOff(TrackedVm vm, String why) {
-        if (vm.cut != null || !isDue(vm)) {
+        if (vm.pending.cut() != null || !isDue(vm)) {
             return;
         }
         core.markHold();
@@ -113,8 +118,8 @@ final class SelfFencing {
     }
 
     private boolean isDue(TrackedVm vm) {
-        if (core.now.isBefore(vm.letGoAgainAt)) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.letGoAgainAt);
+        if (core.now.isBefore(vm.escalation.nextTryAt())) {
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.escalation.nextTryAt());
             return false;
         }
         return true;
@@ -122,11 +127,15 @@ final class SelfFencing {
 
     /** Returns whether the guest was, or may have been, paused by self-fencing. */
     boolean isHeldHere(TrackedVm vm) {
-        return isHeldByLease(vm) || (vm.is(GuestState.PAUSED) && vm.isHeldByUnknown);
+        return vm.is(GuestState.PAUSED) && vm.hold.isByDrover(isUnderMark(vm));
     }
 
-    private boolean isHeldByLease(TrackedVm vm) {
-        return core.lease.isMarked() && vm.is(GuestState.PAUSED) && !vm.isHeldByPerson && !clustered.isOfOthers(vm);
+    private boolean needsMark(TrackedVm vm) {
+        return vm.is(GuestState.PAUSED) && isUnderMark(vm) && !vm.hold.mayBeByPerson();
+    }
+
+    private boolean isUnderMark(TrackedVm vm) {
+        return core.lease.isMarked() && !clustered.isOfOthers(vm);
     }
 
     /** Returns the duty for a self-fenced guest, or empty if its record requires something else first. */
@@ -140,7 +149,7 @@ final class SelfFencing {
         }
         boolean isTurnedOff =
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();
-        return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession
+        return core.isPlacedHere(seen) && !isTurnedOff && !vm.session.isOpen()
                 ? Optional.of(new Duty.Resume())
                 : Optional.empty();
     }
@@ -151,8 +160,8 @@ final class SelfFencing {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {
-            boolean isUnderWay = vm.call != null || vm.cut != null || vm.isHeldBySession || core.isBlind(vm);
-            if (isUnderWay || isHeldByLease(vm)) {
+            boolean isUnderWay = vm.pending.isCalling() || vm.session.keepsMark() || core.isBlind(vm);
+            if (isUnderWay || needsMark(vm)) {
                 return;
             }
         }

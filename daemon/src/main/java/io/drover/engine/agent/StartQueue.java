@@ -44,14 +44,11 @@ final class StartQueue {
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {
-        vm.awaitsClearance = !spec.startAfter().isEmpty()
-                && !vm.isCleared
-                && core.settings.featureLevel() >= FeatureLevel.START_ORDER;
-        return !vm.awaitsClearance;
+        return spec.startAfter().isEmpty() || core.settings.featureLevel() < FeatureLevel.START_ORDER || vm.gate.pass();
     }
 
     void clear(TrackedVm vm) {
-        vm.isCleared |= vm.awaitsClearance;
+        vm.gate.clear();
         core.changed(vm);
     }
 
@@ -74,11 +71,11 @@ final class StartQueue {
     }
 
     private boolean isOver(TrackedVm vm, Instant since) {
-        SeenVm seen = vm.record;
+        SeenVm seen = vm.record();
         if (seen == null
                 || !core.now.isBefore(since.plus(FailoverPolicy.START_TIMEOUT))
                 || vm.is(GuestState.RUNNING)
-                || vm.lockedTries > 0) {
+                || vm.storage.isWaiting()) {
             return true;
         }
         VmRecord record = seen.record();
@@ -88,7 +85,7 @@ final class StartQueue {
     }
 
     private boolean isAssignedHere(TrackedVm vm) {
-        SeenVm seen = vm.record;
+        SeenVm seen = vm.record();
         return core.known(vm.id) == vm
                 && seen != null
                 && seen.record().phase() instanceof Phase.Assigned assigned

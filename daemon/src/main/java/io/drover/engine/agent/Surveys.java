@@ -56,7 +56,8 @@ final class Surveys {
             Map<String, HostedVm> byIdentifier = new HashMap<>();
             found.vms().forEach(vm -> byIdentifier.put(vm.hypervisorId(), vm));
             for (TrackedVm vm : core.vms.values()) {
-                vm.definition = vm.seen == null ? null : byIdentifier.get(vm.seen.hypervisorId());
+                vm.definition =
+                        vm.guest() == null ? null : byIdentifier.get(vm.guest().hypervisorId());
                 core.changed(vm);
             }
         });
@@ -64,9 +65,10 @@ final class Surveys {
 
     /** Returns a guest's definition if it is current. If it is not, the next survey comes sooner. */
     Optional<HostedVm> of(TrackedVm vm) {
-        if (answered > vm.changedAt) {
+        if (vm.sight.trustsSurvey(answered)) {
             return Optional.ofNullable(vm.definition)
-                    .filter(found -> vm.seen != null && found.definition().equalsIgnoreCase(vm.seen.definition()));
+                    .filter(found -> vm.guest() != null
+                            && found.definition().equalsIgnoreCase(vm.guest().definition()));
         }
         if (asked == 0 && answered != 0) {
             dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(SOON)));

@@ -4,10 +4,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Phase;
-import io.drover.model.ReadySign;
-import io.drover.model.Vitals;
 import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -56,33 +53,28 @@ final class VmReconciler {
     void evaluateChanged() {
         for (TrackedVm vm = core.nextChanged(); vm != null; vm = core.nextChanged()) {
             evaluate(vm);
-            // A confirmation is valid only for this evaluation.
-            vm.confirmed = null;
+            vm.confirmation.evaluated();
         }
     }
 
     private void evaluate(TrackedVm vm) {
         vm.evaluateAt = Instant.MAX;
-        if (vm.record != null) {
+        if (vm.record() != null) {
             clustered.follow(vm);
         }
         if (selfFencing.apply(vm)) {
             return;
         }
-        SeenVm seen = vm.record;
-        if (seen != null && vm.isShuttingDown() && core.isPlacedHere(seen) && Duties.isToRun(seen.record())) {
+        SeenVm seen = vm.record();
+        if (seen != null && vm.pending.isShuttingDown() && core.isPlacedHere(seen) && Duties.isToRun(seen.record())) {
             results.callOff(vm);
         }
-        boolean isBlind = core.lastLook == 0 || core.isBlind(vm);
-        if (seen == null || vm.isBusy() || vm.reading != 0 || isBlind || !core.isFollowing) {
+        if (seen == null || vm.pending.isBusy() || vm.reading.isUnderWay() || core.isBlind(vm) || !core.isFollowing) {
             return;
         }
-        vm.isWaiting = false;
+        vm.isEvaluatedAtEachPoll = false;
         if (vm.is(GuestState.RUNNING)) {
-            vm.memory = vm.memory.withStartable(false);
-            vm.isCleared = false;
-            vm.wasReset = false;
-            followReadiness(vm, seen.record().spec());
+            vm.runs(seen.record().spec(), core.now);
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
         }
@@ -91,10 +83,9 @@ final class VmReconciler {
             vm.evaluateAt = notBefore;
             return;
         }
-        vm.isCleared |= seen.record().phase() instanceof Phase.Assigned
+        vm.gate.reconsider(seen.record().phase() instanceof Phase.Assigned
                 && !vm.is(GuestState.RUNNING)
-                && seen.record().phase().nodes().contains(core.self);
-        vm.awaitsClearance = false;
+                && seen.record().phase().nodes().contains(core.self));
         followIfLeaving(vm, seen);
         Optional<Duty> duty = duty(vm, seen);
         if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
@@ -108,21 +99,10 @@ final class VmReconciler {
                         || starts.isInOrder(vm, seen.record().spec()))
                 .ifPresent(due -> {
                     if (due instanceof Duty.Start) {
-                        vm.readyAt = Instant.MAX;
+                        vm.warmUp.starts();
                     }
                     dispatch.perform(vm, seen, due);
                 });
-    }
-
-    private void followReadiness(TrackedVm vm, VmSpec spec) {
-        if (vm.readyAt.equals(Instant.MAX)) {
-            vm.readyAt = core.in(spec.readyAfter());
-            vm.signAwaitedUntil = core.in(ReadySign.PATIENCE);
-        }
-        boolean beats = spec.readyWhen().equals(ReadySign.HEARTBEAT) && vm.is(Vitals.BEATING);
-        if (beats || spec.readyWhen().equals(ReadySign.NONE)) {
-            vm.signAwaitedUntil = Instant.MIN;
-        }
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */
@@ -161,10 +141,10 @@ final class VmReconciler {
 
     private Optional<Duty> handOver(TrackedVm vm, SeenVm seen) {
         Optional<Duty> handOver = core.hasRegistrations
-                ? core.duties.handOver(seen.record(), vm.local(), vm.isLastHere())
+                ? core.duties.handOver(seen.record(), vm.local(), vm.known.isLastHere())
                 : Optional.empty();
-        if (handOver.isPresent() && core.now.isBefore(vm.handOverAt)) {
-            vm.evaluateAt = vm.handOverAt;
+        if (handOver.isPresent() && core.now.isBefore(vm.handOver.nextTryAt())) {
+            vm.evaluateAt = vm.handOver.nextTryAt();
             return Optional.of(new Duty.LeaveAlone());
         }
         return handOver;
@@ -172,8 +152,8 @@ final class VmReconciler {
 
     /** The last owner also describes a VM that is off, because people change VMs most often then. */
     private Optional<Duty> description(TrackedVm vm, SeenVm seen) {
-        GuestStatus guest = vm.seen;
-        if (guest == null || vm.isAmbiguous || !guest.busyWith().isEmpty()) {
+        GuestStatus guest = vm.guest();
+        if (guest == null || vm.identity.isAmbiguous() || !guest.busyWith().isEmpty()) {
             return Optional.empty();
         }
         VmRecord record = seen.record();
@@ -203,8 +183,8 @@ final class VmReconciler {
         boolean isWaiting = seen.record().phase() instanceof Phase.Stopped
                 && seen.record().desired() == DesiredState.RUNNING
                 && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED));
-        if (core.hasRegistrations && isWaiting && vm.readAt.equals(Instant.MAX)) {
-            vm.readAt = core.in(LEAVING);
+        if (core.hasRegistrations && isWaiting && vm.reading.isIdle()) {
+            vm.reading.plan(core.in(LEAVING));
         }
     }
 }

@@ -14,13 +14,6 @@ final class WatchedRecords {
     private final CoreState core;
     private final Map<WatchedRecord, Reading> reads = new EnumMap<>(WatchedRecord.class);
 
-    /** The read state of one record. */
-    private static final class Reading {
-        private long id;
-        private boolean isAgain;
-        private Instant dueAt = Instant.MAX;
-    }
-
     WatchedRecords(CoreState core) {
         this.core = core;
         for (WatchedRecord subject : WatchedRecord.values()) {
@@ -38,29 +31,24 @@ final class WatchedRecords {
 
     void read(WatchedRecord subject) {
         Reading reading = of(subject);
-        if (reading.id != 0) {
-            reading.isAgain = true;
-            return;
+        if (reading.want()) {
+            begin(subject, reading);
         }
-        begin(subject, reading);
     }
 
     private void begin(WatchedRecord subject, Reading reading) {
-        reading.isAgain = false;
-        reading.id = core.nextId();
-        reading.dueAt = core.in(Timeouts.RESPONSE);
-        core.decide(new NodeDecision.Read(subject, reading.id));
+        long id = core.nextId();
+        reading.begin(id, core.now);
+        core.decide(new NodeDecision.Read(subject, id));
     }
 
     /** Returns whether a response belongs to the read in progress and should be applied. */
     boolean isAnswered(WatchedRecord subject, long id) {
         Reading reading = of(subject);
-        if (reading.id != id) {
+        if (!reading.awaits(id)) {
             return false;
         }
-        reading.id = 0;
-        reading.dueAt = Instant.MAX;
-        if (reading.isAgain) {
+        if (reading.end()) {
             begin(subject, reading);
         }
         return true;
@@ -68,10 +56,9 @@ final class WatchedRecords {
 
     void failed(WatchedRecord subject, long id) {
         Reading reading = of(subject);
-        if (reading.id == id) {
-            reading.id = 0;
-            reading.isAgain = false;
-            reading.dueAt = core.in(BACK_OFF);
+        if (reading.awaits(id)) {
+            reading.end();
+            reading.plan(core.in(BACK_OFF));
         }
     }
 
@@ -79,7 +66,7 @@ final class WatchedRecords {
     Instant dueAt() {
         Instant due = Instant.MAX;
         for (Reading reading : reads.values()) {
-            due = TimeOrder.earlier(due, reading.dueAt);
+            due = TimeOrder.earlier(due, reading.dueAt());
         }
         return due;
     }
@@ -87,7 +74,7 @@ final class WatchedRecords {
     /** Retries reads that have timed out, and starts those that are due. */
     void tick() {
         reads.forEach((subject, reading) -> {
-            if (!core.now.isBefore(reading.dueAt)) {
+            if (!core.now.isBefore(reading.dueAt())) {
                 begin(subject, reading);
             }
         });

@@ -65,7 +65,7 @@ class RecordReadsTest {
 
         readings.follow(Assignments.none(SELF));
         assertThat(core.take()).as("it is assigned no more").containsExactly(read(3));
-        assertThat(vm.isAssigned()).isFalse();
+        assertThat(vm.known.isAssigned()).isFalse();
     }
 
     @Test
@@ -75,10 +75,10 @@ class RecordReadsTest {
         assertThat(core.take()).containsExactly(read(1));
 
         readings.answered(vm, 1, found(ASSIGNED));
-        assertThat(vm.record).isNull();
+        assertThat(vm.record()).isNull();
         assertThat(core.take()).containsExactly(read(2));
         readings.answered(vm, 1, found(ASSIGNED));
-        assertThat(vm.record).as("the same answer once more").isNull();
+        assertThat(vm.record()).as("the same answer once more").isNull();
 
         readings.answered(vm, 2, found(PLACED));
         assertThat(vm.seenRecord().record()).isEqualTo(PLACED);
@@ -94,11 +94,11 @@ class RecordReadsTest {
         assertThat(core.take()).containsExactly(read(1), read(2));
 
         readings.failed(vm, 1);
-        assertThat(vm.reading).as("the failure was of an earlier one").isEqualTo(2);
+        assertThat(vm.reading.awaits(2)).as("the failure was of an earlier one").isTrue();
         readings.failed(vm, 2);
         readings.tick(vm);
         assertThat(core.take()).as("after a pause").isEmpty();
-        core.now = vm.readAt;
+        core.now = vm.reading.dueAt();
         readings.tick(vm);
         assertThat(core.take()).containsExactly(read(3));
     }
@@ -109,19 +109,19 @@ class RecordReadsTest {
         readings.answered(vm, 1, found(PLACED));
         readings.read(vm);
         readings.answered(vm, 2, Optional.empty());
-        assertThat(vm.isUnmanaged).isTrue();
-        assertThat(vm.record).isNull();
+        assertThat(vm.known.isAbsent()).isTrue();
+        assertThat(vm.record()).isNull();
         core.take();
 
         readings.readUnmanaged();
         assertThat(core.take()).as("it is not here").isEmpty();
-        vm.see(List.of(new GuestStatus(VM, GuestState.RUNNING, 0, false, "")));
+        vm.identity.see(List.of(new GuestStatus(VM, GuestState.RUNNING, 0, false, "")));
         readings.readUnmanaged();
         assertThat(core.take()).containsExactly(read(3));
         readings.answered(vm, 3, found(ASSIGNED));
-        assertThat(vm.isUnmanaged).isFalse();
+        assertThat(vm.known.isAbsent()).isFalse();
 
-        vm.assignedRevision = 1;
+        vm.known.assign(new Assignment(VM, 1, 1, AssignmentRole.OWNER));
         readings.readUnmanaged();
         assertThat(core.take()).as("it is assigned").isEmpty();
     }

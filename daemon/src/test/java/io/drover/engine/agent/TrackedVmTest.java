@@ -2,6 +2,8 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.Assignment;
+import io.drover.model.AssignmentRole;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
@@ -37,77 +39,77 @@ class TrackedVmTest {
     @Test
     void itsNextOwnerIsKnownFromTheRecordThatFollowsTheLastOneHere() {
         VmRecord here = ownedBy(SELF);
-        vm.keep(new ReadRecord(here), SELF);
-        assertThat(vm.isLastHere()).as("it is still here").isFalse();
+        vm.keep(new ReadRecord(here), 1, SELF);
+        assertThat(vm.known.isLastHere()).as("it is still here").isFalse();
 
         VmRecord next = here.stopped(SELF).assignedTo(OTHER);
-        vm.keep(new ReadRecord(next), SELF);
-        assertThat(vm.isLastHere()).isTrue();
+        vm.keep(new ReadRecord(next), 1, SELF);
+        assertThat(vm.known.isLastHere()).isTrue();
 
-        vm.keep(new ReadRecord(next.claimedBy(OTHER, 1).stopped(OTHER).assignedTo(OTHER)), SELF);
-        assertThat(vm.isLastHere()).as("the one after the next").isFalse();
+        vm.keep(new ReadRecord(next.claimedBy(OTHER, 1).stopped(OTHER).assignedTo(OTHER)), 1, SELF);
+        assertThat(vm.known.isLastHere()).as("the one after the next").isFalse();
     }
 
     @Test
     void aRecordOfAnotherStayForgetsTheTroubleOfTheOneBefore() {
         VmRecord here = ownedBy(SELF);
-        vm.keep(new ReadRecord(here), SELF);
-        vm.trouble = "no disk";
-        vm.handedOver(NOW);
-        vm.handedOver(NOW);
-        vm.see(List.of(guest("A", GuestState.OFF)));
-        vm.keep(new ReadRecord(here.withDesired(DesiredState.OFF)), SELF);
-        assertThat(vm.trouble).isEqualTo("no disk");
+        vm.keep(new ReadRecord(here), 1, SELF);
+        vm.stay().trouble = "no disk";
+        vm.handOver.succeeded(NOW);
+        vm.handOver.succeeded(NOW);
+        vm.identity.see(List.of(guest("A", GuestState.OFF)));
+        vm.keep(new ReadRecord(here.withDesired(DesiredState.OFF)), 1, SELF);
+        assertThat(vm.stay().trouble).isEqualTo("no disk");
         assertThat(vm.isStale()).isTrue();
-        assertThat(vm.handOverAt).isAfter(NOW);
+        assertThat(vm.handOver.nextTryAt()).isAfter(NOW);
 
-        vm.keep(new ReadRecord(here.stopped(SELF).assignedTo(OTHER)), SELF);
+        vm.keep(new ReadRecord(here.stopped(SELF).assignedTo(OTHER)), 1, SELF);
 
-        assertThat(vm.trouble).isEmpty();
+        assertThat(vm.stay().trouble).isEmpty();
         assertThat(vm.isStale()).isFalse();
-        assertThat(vm.handOverAt).isBefore(NOW);
+        assertThat(vm.handOver.nextTryAt()).isBefore(NOW);
     }
 
     /** The new owner's host has it as well. */
     @Test
     void aRegistrationLeftAfterTwoHandOversIsStaleUnlessItHasMemory() {
-        vm.see(List.of(guest("A", GuestState.SAVED)));
-        vm.handedOver(NOW);
+        vm.identity.see(List.of(guest("A", GuestState.SAVED)));
+        vm.handOver.succeeded(NOW);
         assertThat(vm.isStale()).isFalse();
-        vm.handedOver(NOW);
+        vm.handOver.succeeded(NOW);
         assertThat(vm.isStale()).isTrue();
-        vm.see(List.of(guest("A", GuestState.RUNNING)));
+        vm.identity.see(List.of(guest("A", GuestState.RUNNING)));
         assertThat(vm.isStale()).isFalse();
     }
 
     @Test
     void anotherGuestOfItsNameIsToldOnce() {
-        vm.keep(new ReadRecord(ownedBy(SELF)), SELF);
+        vm.keep(new ReadRecord(ownedBy(SELF)), 1, SELF);
         GuestStatus own = guest("A", GuestState.RUNNING);
         GuestStatus namesake = guest("B", GuestState.RUNNING);
 
-        assertThat(vm.see(List.of(own))).isFalse();
-        assertThat(vm.see(List.of(namesake, own))).isTrue();
-        assertThat(vm.seen).isEqualTo(own);
-        assertThat(vm.isAmbiguous).isFalse();
-        assertThat(vm.see(List.of(namesake, own))).isFalse();
-        assertThat(vm.see(List.of(own, own))).isFalse();
-        assertThat(vm.isAmbiguous).isTrue();
+        assertThat(vm.identity.see(List.of(own))).isFalse();
+        assertThat(vm.identity.see(List.of(namesake, own))).isTrue();
+        assertThat(vm.guest()).isEqualTo(own);
+        assertThat(vm.identity.isAmbiguous()).isFalse();
+        assertThat(vm.identity.see(List.of(namesake, own))).isFalse();
+        assertThat(vm.identity.see(List.of(own, own))).isFalse();
+        assertThat(vm.identity.isAmbiguous()).isTrue();
     }
 
     @Test
     void aFinishedCallCountsBeforeTheNextPoll() {
         assertThat(vm.isOff()).isTrue();
-        vm.becomes(GuestState.RUNNING);
-        assertThat(vm.seen).as("nobody knows what it is").isNull();
+        vm.identity.becomes(GuestState.RUNNING);
+        assertThat(vm.guest()).as("nobody knows what it is").isNull();
 
-        vm.keep(new ReadRecord(ownedBy(SELF)), SELF);
-        vm.becomes(GuestState.PAUSED);
-        assertThat(vm.seen).as("only a start makes one").isNull();
-        vm.becomes(GuestState.RUNNING);
+        vm.keep(new ReadRecord(ownedBy(SELF)), 1, SELF);
+        vm.identity.becomes(GuestState.PAUSED);
+        assertThat(vm.guest()).as("only a start makes one").isNull();
+        vm.identity.becomes(GuestState.RUNNING);
         assertThat(vm.is(GuestState.RUNNING)).isTrue();
         assertThat(vm.isOff()).isFalse();
-        vm.becomes(GuestState.OFF);
+        vm.identity.becomes(GuestState.OFF);
         assertThat(vm.isOff()).isTrue();
     }
 
@@ -119,32 +121,33 @@ class TrackedVmTest {
         assertThat(vm.isOver(NOW)).as("a start may come late").isFalse();
         Instant later = NOW.plus(Duration.ofSeconds(1));
         assertThat(vm.isOver(later)).isTrue();
-        vm.assignedRevision = 0;
+        vm.known.assign(new Assignment(ID, 1, 0, AssignmentRole.OWNER));
         assertThat(vm.isOver(later)).as("it is assigned").isFalse();
-        vm.assignedRevision = -1;
-        vm.hasSession = true;
+        vm.known.assign(null);
+        vm.session.began();
         assertThat(vm.isOver(later)).as("it moves").isFalse();
-        vm.hasSession = false;
-        vm.reading = 7;
+        vm.session.ended();
+        vm.reading.begin(7, NOW);
         assertThat(vm.isOver(later)).as("its record is being read").isFalse();
-        vm.reading = 0;
-        vm.readAt = later;
+        vm.reading.end();
+        vm.reading.plan(later);
         assertThat(vm.isOver(later)).as("its record is to be read").isFalse();
-        vm.readAt = Instant.MAX;
-        vm.see(List.of(guest("A", GuestState.OFF)));
+        vm.reading.begin(8, later);
+        vm.reading.end();
+        vm.identity.see(List.of(guest("A", GuestState.OFF)));
         assertThat(vm.isOver(later)).as("the hypervisor has it").isFalse();
     }
 
     @Test
     void aVmWasLastHereIfItStoppedHereButNotIfItWasOnlyAssigned() {
         VmRecord assigned = ownedBy(OTHER).assignedTo(SELF);
-        vm.keep(new ReadRecord(assigned), SELF);
-        vm.keep(new ReadRecord(assigned.assignedTo(OTHER)), SELF);
-        assertThat(vm.isLastHere()).isFalse();
+        vm.keep(new ReadRecord(assigned), 1, SELF);
+        vm.keep(new ReadRecord(assigned.assignedTo(OTHER)), 1, SELF);
+        assertThat(vm.known.isLastHere()).isFalse();
 
         VmRecord stopped = assigned.claimedBy(SELF, 1).stopped(SELF);
-        vm.keep(new ReadRecord(stopped), SELF);
-        vm.keep(new ReadRecord(stopped.assignedTo(OTHER)), SELF);
-        assertThat(vm.isLastHere()).isTrue();
+        vm.keep(new ReadRecord(stopped), 1, SELF);
+        vm.keep(new ReadRecord(stopped.assignedTo(OTHER)), 1, SELF);
+        assertThat(vm.known.isLastHere()).isTrue();
     }
 }

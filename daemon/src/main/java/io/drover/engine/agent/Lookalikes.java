@@ -1,0 +1,63 @@
+package io.drover.engine.agent;
+
+import io.drover.model.GuestStatus;
+import io.drover.model.VmRecord;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** The guests on this host that have a VM's name and are not that VM. They are left alone. */
+final class Lookalikes {
+    enum State implements CheckedState<State> {
+        /** There are none. */
+        NONE,
+        /** There is one with another identifier. */
+        NAMESAKE,
+        /** There is a replica or another copy that has always been in memory. A live migration may have brought it. */
+        LIVE_COPY,
+        /** A copy was seen without memory. It did not come by a live migration, even if somebody starts it. */
+        RESTING_COPY;
+
+        @Override
+        public Set<State> successors() {
+            return switch (this) {
+                case NONE -> EnumSet.of(NAMESAKE, LIVE_COPY, RESTING_COPY);
+                case NAMESAKE -> EnumSet.of(NONE, LIVE_COPY, RESTING_COPY);
+                case LIVE_COPY -> EnumSet.of(NONE, NAMESAKE, RESTING_COPY);
+                case RESTING_COPY -> EnumSet.of(NONE, NAMESAKE);
+            };
+        }
+    }
+
+    private State state = State.NONE;
+    private boolean areReported;
+
+    State state() {
+        return state;
+    }
+
+    /**
+     * Applies a poll. Returns whether operators have to be told, which happens once, and only for a VM with a record.
+     *
+     * @param others the guests of this name that are not the VM
+     */
+    boolean see(List<GuestStatus> others, @Nullable VmRecord record) {
+        List<GuestStatus> copies = others.stream()
+                .filter(guest -> record == null || guest.isOf(record.spec()))
+                .toList();
+        if (copies.isEmpty()) {
+            state = state.to(others.isEmpty() ? State.NONE : State.NAMESAKE);
+        } else if (state != State.RESTING_COPY) {
+            boolean areLive = copies.stream().allMatch(copy -> copy.state().isInMemory());
+            state = state.to(areLive ? State.LIVE_COPY : State.RESTING_COPY);
+        }
+        boolean wereReported = areReported;
+        areReported = record != null && state != State.NONE;
+        return areReported && !wereReported;
+    }
+
+    boolean hasCopy() {
+        return state == State.LIVE_COPY || state == State.RESTING_COPY;
+    }
+}

@@ -1,0 +1,99 @@
+package io.drover.engine.agent;
+
+import io.drover.model.GuestState;
+import java.util.EnumSet;
+import java.util.Set;
+
+/** How a guest came to this host, or went from it. That tells a copy which was left behind from the only one. */
+final class Presence {
+    enum State implements CheckedState<State> {
+        /** It was here before this process, somebody has started it, or it has never been here. */
+        UNKNOWN,
+        /** It appeared between two polls, so somebody has moved it here. */
+        ARRIVED,
+        /** This node has had it by its record. If another node has the VM now, this is a copy that was left behind. */
+        OWN,
+        /** It has gone, and the cluster knows that. */
+        LEFT,
+        /** It has gone, and Drover has not moved it. */
+        VANISHED;
+
+        @Override
+        public Set<State> successors() {
+            return switch (this) {
+                case UNKNOWN -> EnumSet.of(ARRIVED, OWN, LEFT, VANISHED);
+                case ARRIVED -> EnumSet.of(OWN, LEFT, VANISHED);
+                case OWN -> EnumSet.of(UNKNOWN, ARRIVED, LEFT, VANISHED);
+                case LEFT -> EnumSet.of(UNKNOWN, ARRIVED, OWN, VANISHED);
+                case VANISHED -> EnumSet.of(UNKNOWN, ARRIVED, OWN, LEFT);
+            };
+        }
+    }
+
+    private State state = State.UNKNOWN;
+
+    /** Only reads with a higher id began after a poll found the guest registered or started. */
+    private long appearedAt;
+
+    State state() {
+        return state;
+    }
+
+    /** Notes that a poll after the first has found a new guest. */
+    void arrived(long lastId) {
+        state = state.to(State.ARRIVED);
+        appearedAt = lastId;
+    }
+
+    /** Notes that a poll has found the guest changed. Drover's own calls have changed {@code before} already. */
+    void changed(GuestState before, GuestState now, long lastId) {
+        if (!before.isInMemory() && now.isInMemory()) {
+            state = state.to(state == State.ARRIVED ? State.ARRIVED : State.UNKNOWN);
+            appearedAt = lastId;
+        } else if (before == GuestState.INCOMING && (now == GuestState.RUNNING || now == GuestState.PAUSED)) {
+            // Its attempt may be over: a hypervisor can begin a transfer long after the call.
+            arrived(lastId);
+        } else if (isGone()) {
+            state = state.to(State.UNKNOWN);
+        }
+    }
+
+    void went(boolean mayBeByDrover) {
+        state = state.to(mayBeByDrover ? State.LEFT : State.VANISHED);
+    }
+
+    /** Notes that the cluster is bringing the VM here, and so knows that it is not. */
+    void expected() {
+        if (state == State.VANISHED) {
+            state = state.to(State.LEFT);
+        }
+    }
+
+    /**
+     * Notes a record that gives the guest to this node. One from before the guest appeared does not count: the VM may
+     * have been given up, and brought back.
+     *
+     * @param request the id of the read or write that produced the record
+     */
+    void acknowledge(long request) {
+        if (request > appearedAt) {
+            state = state.to(State.OWN);
+        }
+    }
+
+    boolean isOwn() {
+        return state == State.OWN;
+    }
+
+    boolean hasArrived() {
+        return state == State.ARRIVED;
+    }
+
+    boolean hasVanished() {
+        return state == State.VANISHED;
+    }
+
+    boolean isGone() {
+        return state == State.LEFT || state == State.VANISHED;
+    }
+}

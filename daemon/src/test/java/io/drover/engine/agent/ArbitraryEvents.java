@@ -1,0 +1,241 @@
+package io.drover.engine.agent;
+
+import io.drover.model.Assignments;
+import io.drover.model.Care;
+import io.drover.model.ClusterSettings;
+import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.HostAbilities;
+import io.drover.model.HostedVm;
+import io.drover.model.LeaseState;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.OutsideAct;
+import io.drover.model.Phase;
+import io.drover.model.ReadySign;
+import io.drover.model.StopRequest;
+import io.drover.model.Survey;
+import io.drover.model.Vitals;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Feeds a core events that no world has to explain: records and guests change at will, and answers come late, twice
+ * or never. Unlike {@link NodeFaults}, this can check no promise, but it reaches orders that a model would leave out.
+ */
+final class ArbitraryEvents {
+    private static final NodeId SELF = new NodeId("hv1");
+    private static final NodeId OTHER = new NodeId("hv2");
+    private static final OperationId OPERATION = new OperationId("1-1");
+    private static final List<VmId> VMS = List.of(new VmId("vm1"), new VmId("vm2"));
+
+    final NodeCore core;
+    private final SplittableRandom random;
+    private final boolean hasRegistrations;
+    private final Map<VmId, VmRecord> records = new TreeMap<>();
+    private final Map<VmId, GuestStatus> guests = new TreeMap<>();
+    private final Map<VmId, GuestStatus> lookalikes = new TreeMap<>();
+    private final List<NodeDecision> asked = new ArrayList<>();
+    private final List<NodeEvent> late = new ArrayList<>();
+    private Instant now = Instant.EPOCH;
+
+    ArbitraryEvents(long seed) {
+        random = new SplittableRandom(seed);
+        hasRegistrations = oneIn(2);
+        core = new NodeCore(SELF, 2, oneIn(2), hasRegistrations, Optional.empty());
+        for (VmId vm : VMS) {
+            changeRecord(vm);
+            changeGuest(vm);
+        }
+        InheritedLease lease = new InheritedLease(now.plusSeconds(5), now.plusSeconds(7), now.plusSeconds(20));
+        asked.addAll(core.on(
+                new NodeEvent.Started(
+                        oneIn(4),
+                        oneIn(2) ? Optional.of(lease) : Optional.empty(),
+                        oneIn(2) ? Optional.of(new TreeSet<>(VMS)) : Optional.empty(),
+                        Map.of()),
+                now));
+    }
+
+    /** Gives the core one event, and returns its decisions. */
+    List<NodeDecision> step() {
+        NodeEvent event = next();
+        List<NodeDecision> decisions = core.on(event, now);
+        asked.addAll(decisions);
+        return decisions;
+    }
+
+    private NodeEvent next() {
+        if (!late.isEmpty() && oneIn(20)) {
+            return late.remove(random.nextInt(late.size()));
+        }
+        if (!asked.isEmpty() && !oneIn(4)) {
+            NodeEvent answer = answer(asked.remove(random.nextInt(asked.size())));
+            if (oneIn(20)) {
+                late.add(answer);
+                return oneIn(2) ? answer : new NodeEvent.Tick();
+            }
+            return answer;
+        }
+        if (oneIn(2)) {
+            now = now.plusMillis(random.nextInt(oneIn(40) ? 400_000 : 3_000));
+            return new NodeEvent.Tick();
+        }
+        return surprise(VMS.get(random.nextInt(VMS.size())));
+    }
+
+    private NodeEvent surprise(VmId vm) {
+        return switch (random.nextInt(20)) {
+            case 0, 1 -> new NodeEvent.LeaseChanged(oneIn(2) ? LeaseState.HELD : any(LeaseState.values()));
+            case 2 -> new NodeEvent.HoldMarkChanged(oneIn(3));
+            case 3 -> any(new NodeEvent.GuardHolds(oneIn(3)), new NodeEvent.HostLeaves(oneIn(4)));
+            case 4 -> any(new NodeEvent.MigrationBegan(vm, oneIn(4)), new NodeEvent.MigrationHolds(vm));
+            case 5, 6 -> new NodeEvent.MigrationEnded(vm);
+            case 7 -> any(new NodeEvent.SourceGone(vm, OPERATION, any(1, 2)), new NodeEvent.Ready(vm));
+            case 8, 9, 10 -> any(new NodeEvent.Cleared(VMS), new NodeEvent.ToBeReset(VMS), new NodeEvent.Orphaned(VMS));
+            case 11 ->
+                any(new NodeEvent.ToBeClustered(new TreeSet<>(VMS)), new NodeEvent.Hinted(WatchedRecord.SETTINGS));
+            case 12, 13, 14, 15 -> {
+                changeRecord(vm);
+                yield any(new NodeEvent.RecordHinted(vm), new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
+            }
+            default -> {
+                changeGuest(vm);
+                yield new NodeEvent.Tick();
+            }
+        };
+    }
+
+    private void changeRecord(VmId vm) {
+        VmSpec spec = VmSpec.of(vm, 1L << 30)
+                .withStartAfter(oneIn(2) ? List.of(new VmId("first")) : List.of())
+                .withReadyAfter(Duration.ofSeconds(any(0, 5)))
+                .withReadyWhen(any(ReadySign.NONE, ReadySign.HEARTBEAT, new ReadySign("guest:80")));
+        VmRecord old = records.getOrDefault(vm, VmRecord.added(spec, DesiredState.RUNNING));
+        NodeId node = any(SELF, SELF, OTHER);
+        VmRecord placed = old.assignedTo(node).claimedBy(node, any(1, 2, 2));
+        VmRecord next = switch (random.nextInt(12)) {
+            case 0, 1 -> old.withDesired(DesiredState.RUNNING).assignedTo(node);
+            case 2, 3 ->
+                placed.migrating(new Phase.Migrating(node, 2, node.equals(SELF) ? OTHER : SELF, OPERATION, any(1, 2)));
+            case 4 -> placed.stopped(node).withDesired(any(DesiredState.values()));
+            case 5 -> old.withStopRequest(new StopRequest(OPERATION, any(StopRequest.Way.values())));
+            case 6 -> old.withoutStopRequest();
+            case 7 -> old.withOutsideAct(any(OutsideAct.Kind.values()), node);
+            case 8 -> old.withSpec(spec.withCare(any(Care.values())).withUnleased(oneIn(2)));
+            default -> placed;
+        };
+        records.compute(vm, (id, before) -> oneIn(15) ? null : next);
+    }
+
+    private void changeGuest(VmId vm) {
+        guests.compute(vm, (id, before) -> oneIn(5) ? null : anyGuest(vm));
+        lookalikes.compute(
+                vm,
+                (id, before) ->
+                        oneIn(8) ? anyGuest(vm).withHypervisorId(any("A", "B")).withIsReplica(oneIn(3)) : null);
+    }
+
+    private GuestStatus anyGuest(VmId vm) {
+        return guest(vm, any(GuestState.RUNNING, GuestState.PAUSED, any(GuestState.values()), any(GuestState.values())))
+                .withIsSending(oneIn(8))
+                .withIsShutDown(oneIn(4))
+                .withBusyWith(oneIn(10) ? "a backup" : "")
+                .withVitals(any(Vitals.values()));
+    }
+
+    private GuestStatus guest(VmId vm, GuestState state) {
+        GuestStatus guest = new GuestStatus(vm, state, 1L << 30, false, "");
+        return hasRegistrations ? guest.withHypervisorId("A").withDefinition(oneIn(8) ? "b.vmcx" : "a.vmcx") : guest;
+    }
+
+    private NodeEvent answer(NodeDecision decision) {
+        if (decision instanceof NodeDecision.Read read) {
+            return oneIn(15) ? new NodeEvent.NotRead(read.id(), read.subject(), "away") : read(read);
+        } else if (decision instanceof NodeDecision.ReadRecord read) {
+            Optional<SeenVm> found = Optional.ofNullable(records.get(read.vm())).map(ReadRecord::new);
+            return oneIn(15)
+                    ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
+                    : new NodeEvent.RecordRead(read.vm(), read.id(), found);
+        } else if (decision instanceof NodeDecision.Look look) {
+            List<GuestStatus> all = new ArrayList<>(guests.values());
+            all.addAll(lookalikes.values());
+            return oneIn(15) ? new NodeEvent.LookFailed(look.id(), "away") : new NodeEvent.Looked(look.id(), all);
+        } else if (decision instanceof NodeDecision.TakeSurvey survey) {
+            List<HostedVm> all = guests.values().stream().map(HostedVm::of).toList();
+            return new NodeEvent.Surveyed(survey.id(), Optional.of(new Survey(all, HostAbilities.UNKNOWN)));
+        } else if (decision instanceof NodeDecision.Commit commit) {
+            return records.replace(commit.vm(), commit.seen().record(), commit.next()) && !oneIn(15)
+                    ? new NodeEvent.Committed(commit.vm(), commit.id(), new ReadRecord(commit.next()))
+                    : new NodeEvent.NotCommitted(commit.vm(), commit.id(), "lost");
+        }
+        return call(decision);
+    }
+
+    private NodeEvent read(NodeDecision.Read read) {
+        Assignments assignments = Assignments.none(SELF);
+        for (VmRecord record : records.values()) {
+            assignments = assignments.follow(record);
+        }
+        int level = oneIn(5) ? FeatureLevel.FIRST : FeatureLevel.NEWEST;
+        return switch (read.subject()) {
+            case ASSIGNMENTS -> new NodeEvent.AssignmentsRead(read.id(), assignments);
+            case SETTINGS -> new NodeEvent.SettingsRead(read.id(), ClusterSettings.DEFAULTS.withFeatureLevel(level));
+            case NODE -> new NodeEvent.NodeRead(read.id(), Optional.empty());
+        };
+    }
+
+    private NodeEvent call(NodeDecision decision) {
+        if (decision instanceof NodeDecision.Start start) {
+            return outcome(start.vm(), start.id(), GuestState.RUNNING);
+        } else if (decision instanceof NodeDecision.Control control) {
+            GuestState state = switch (control.action()) {
+                case PAUSE -> GuestState.PAUSED;
+                case SAVE -> GuestState.SAVED;
+                case RESUME, RESTORE -> GuestState.RUNNING;
+            };
+            return outcome(control.vm(), control.id(), state);
+        } else if (decision instanceof NodeDecision.Stop stop) {
+            return outcome(stop.vm(), stop.id(), GuestState.OFF);
+        } else if (decision instanceof NodeDecision.Forget forget) {
+            return outcome(forget.vm(), forget.id(), null);
+        } else if (decision instanceof NodeDecision.HandOver over) {
+            return outcome(over.vm(), over.id(), null);
+        } else if (decision instanceof NodeDecision.AbandonSending abandon) {
+            return outcome(abandon.vm(), abandon.id(), GuestState.PAUSED);
+        }
+        return new NodeEvent.Tick();
+    }
+
+    /** What a call does and what it answers are independent. */
+    private NodeEvent outcome(VmId vm, long id, @Nullable GuestState state) {
+        if (!oneIn(3)) {
+            guests.compute(vm, (name, before) -> state == null ? null : guest(vm, state));
+        }
+        return oneIn(3)
+                ? new NodeEvent.Failed(vm, id, any(FailureKind.values()), "refused", "")
+                : new NodeEvent.Done(vm, id);
+    }
+
+    private boolean oneIn(int cases) {
+        return random.nextInt(cases) == 0;
+    }
+
+    @SafeVarargs
+    private <T> T any(T... choices) {
+        return choices[random.nextInt(choices.length)];
+    }
+}

@@ -1,0 +1,35 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ConfirmationTest {
+    private static final Duty FORGET = new Duty.Forget();
+
+    private final Confirmation confirmation = new Confirmation();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                Confirmation::new,
+                Confirmation::state,
+                List.of(it -> it.ask(FORGET), Confirmation::recordRead, Confirmation::evaluated));
+    }
+
+    @Test
+    void aSecondReadConfirmsOneDutyForOneEvaluation() {
+        confirmation.ask(FORGET);
+        confirmation.evaluated();
+        assertThat(confirmation.covers(FORGET)).isFalse();
+
+        confirmation.recordRead();
+        assertThat(confirmation.covers(FORGET)).isTrue();
+        assertThat(confirmation.covers(new Duty.Unlist())).isFalse();
+
+        confirmation.evaluated();
+        confirmation.recordRead();
+        assertThat(confirmation.covers(FORGET)).isFalse();
+    }
+}

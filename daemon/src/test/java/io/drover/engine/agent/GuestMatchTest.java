@@ -1,0 +1,46 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class GuestMatchTest {
+    private static final VmId VM = new VmId("vm1");
+    private static final VmRecord RECORD =
+            VmRecord.added(VmSpec.of(VM, 1L << 30).knownAs("A", "a.vmcx"), DesiredState.RUNNING);
+    private static final GuestStatus COPY = new GuestStatus(VM, GuestState.RUNNING, 0, false, "", "A", "b.vmcx", false);
+    private static final NodeId SELF = new NodeId("hv1");
+    private final KnownRecord known = new KnownRecord();
+
+    private final GuestMatch match = new GuestMatch(known, new Presence());
+
+    @Test
+    void aGuestThatOnlyHasTheNameIsDroppedWhenTheRecordComes() {
+        match.see(List.of(COPY));
+        assertThat(match.state()).isEqualTo(GuestMatch.State.PRESUMED);
+
+        known.found(new ReadRecord(RECORD), 1, SELF);
+        assertThat(match.dropIfMistaken()).isTrue();
+        assertThat(match.state()).isEqualTo(GuestMatch.State.ABSENT);
+
+        match.see(List.of(COPY));
+        assertThat(match.hasCopy()).isTrue();
+    }
+
+    @Test
+    void anIdentifiedGuestStaysTheVmWhenItsFilesMove() {
+        known.found(new ReadRecord(RECORD), 1, SELF);
+        match.see(List.of(COPY.withDefinition("a.vmcx")));
+        match.see(List.of(COPY));
+        assertThat(match.guest()).isEqualTo(COPY);
+        assertThat(match.hasCopy()).isFalse();
+    }
+}

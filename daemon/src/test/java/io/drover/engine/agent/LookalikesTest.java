@@ -1,0 +1,47 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.DesiredState;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class LookalikesTest {
+    private static final VmId VM = new VmId("vm1");
+    private static final VmRecord RECORD =
+            VmRecord.added(VmSpec.of(VM, 1L << 30).knownAs("A", "a.vmcx"), DesiredState.RUNNING);
+    private static final GuestStatus COPY = new GuestStatus(VM, GuestState.RUNNING, 0, false, "", "A", "b.vmcx", false);
+
+    private final Lookalikes others = new Lookalikes();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                Lookalikes::new,
+                Lookalikes::state,
+                List.of(
+                        it -> it.see(List.of(), RECORD),
+                        it -> it.see(List.of(COPY), RECORD),
+                        it -> it.see(List.of(COPY.in(GuestState.OFF)), RECORD),
+                        it -> it.see(List.of(COPY.withHypervisorId("B")), RECORD)));
+    }
+
+    @Test
+    void aCopyThatSomebodyStartsHasNotComeByALiveMigration() {
+        others.see(List.of(COPY.in(GuestState.OFF)), RECORD);
+        others.see(List.of(COPY), RECORD);
+        assertThat(others.state()).isEqualTo(Lookalikes.State.RESTING_COPY);
+    }
+
+    @Test
+    void theyAreReportedOnceWhenTheVmHasARecord() {
+        assertThat(others.see(List.of(COPY), null)).isFalse();
+        assertThat(others.see(List.of(COPY), RECORD)).isTrue();
+        assertThat(others.see(List.of(COPY), RECORD)).isFalse();
+    }
+}

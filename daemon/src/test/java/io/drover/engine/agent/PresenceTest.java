@@ -1,0 +1,57 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.GuestState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class PresenceTest {
+    private final Presence presence = new Presence();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                Presence::new,
+                Presence::state,
+                List.of(
+                        it -> it.arrived(1),
+                        it -> it.changed(GuestState.OFF, GuestState.RUNNING, 1),
+                        it -> it.changed(GuestState.INCOMING, GuestState.RUNNING, 1),
+                        it -> it.changed(GuestState.RUNNING, GuestState.OFF, 1),
+                        it -> it.went(true),
+                        it -> it.went(false),
+                        Presence::expected,
+                        it -> it.acknowledge(2)));
+    }
+
+    @Test
+    void onlyARecordFromAfterItsArrivalMakesAGuestTheNodesOwn() {
+        presence.arrived(5);
+        presence.acknowledge(5);
+        assertThat(presence.hasArrived()).isTrue();
+
+        presence.acknowledge(6);
+        assertThat(presence.isOwn()).isTrue();
+    }
+
+    @Test
+    void aGuestThatSomebodyStartsIsNoCopyThatWasLeftBehind() {
+        presence.acknowledge(1);
+        presence.changed(GuestState.RUNNING, GuestState.OFF, 2);
+        assertThat(presence.isOwn()).isTrue();
+
+        presence.changed(GuestState.OFF, GuestState.RUNNING, 3);
+        assertThat(presence.isOwn()).isFalse();
+    }
+
+    @Test
+    void aGuestThatTheClusterBringsBackIsNotMissed() {
+        presence.went(false);
+        assertThat(presence.hasVanished()).isTrue();
+
+        presence.expected();
+        assertThat(presence.hasVanished()).isFalse();
+        assertThat(presence.isGone()).isTrue();
+    }
+}

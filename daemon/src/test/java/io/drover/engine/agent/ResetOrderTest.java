@@ -1,0 +1,32 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ResetOrderTest {
+    private final ResetOrder reset = new ResetOrder();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                ResetOrder::new,
+                ResetOrder::state,
+                List.of(ResetOrder::order, ResetOrder::drop, ResetOrder::begin, ResetOrder::guestRuns));
+    }
+
+    @Test
+    void aResetIsRememberedThroughFurtherOrdersUntilTheGuestRuns() {
+        reset.begin();
+        reset.order();
+        reset.drop();
+        assertThat(reset.isBegun()).isTrue();
+        assertThat(reset.isOrdered()).isFalse();
+
+        reset.order();
+        reset.guestRuns();
+        assertThat(reset.isBegun()).isFalse();
+        assertThat(reset.isOrdered()).isTrue();
+    }
+}

@@ -1,0 +1,49 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StartGateTest {
+    private final StartGate gate = new StartGate();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                StartGate::new,
+                StartGate::state,
+                List.of(
+                        StartGate::pass,
+                        StartGate::clear,
+                        it -> it.reconsider(true),
+                        it -> it.reconsider(false),
+                        StartGate::guestRuns));
+    }
+
+    @Test
+    void theCoordinatorsWordHoldsUntilTheGuestRuns() {
+        assertThat(gate.pass()).isFalse();
+        assertThat(gate.isAsking()).isTrue();
+
+        gate.clear();
+        gate.reconsider(false);
+        assertThat(gate.pass()).isTrue();
+        assertThat(gate.isAsking()).isFalse();
+
+        gate.guestRuns();
+        assertThat(gate.pass()).isFalse();
+    }
+
+    @Test
+    void aWordThatNobodyWaitsForIsIgnored() {
+        gate.clear();
+        assertThat(gate.pass()).isFalse();
+    }
+
+    @Test
+    void anAssignmentCountsAsTheWord() {
+        gate.reconsider(true);
+        assertThat(gate.pass()).isTrue();
+    }
+}

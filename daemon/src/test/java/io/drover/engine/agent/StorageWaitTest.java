@@ -1,0 +1,39 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class StorageWaitTest {
+    private static final Instant NOW = Instant.EPOCH;
+
+    private final StorageWait storage = new StorageWait();
+
+    @Test
+    void everyOrderOfEventsKeepsTheTable() {
+        EveryOrder.keepsTheTable(
+                StorageWait::new, StorageWait::state, List.of(it -> it.failed("a lock"), StorageWait::end));
+    }
+
+    @Test
+    void eachWaitBeginsWithShortPauses() {
+        assertThat(storage.failed("a lock")).isEqualTo(Duration.ofMillis(500));
+        assertThat(storage.failed("a lock")).isEqualTo(Duration.ofSeconds(1));
+
+        storage.end();
+        assertThat(storage.failed("a lock")).isEqualTo(Duration.ofMillis(500));
+    }
+
+    @Test
+    void filesAreClosedOnlyForAWaitingStartAndNotTooOften() {
+        assertThat(storage.takeTurnToClose(NOW)).isFalse();
+
+        storage.failed("a lock");
+        assertThat(storage.takeTurnToClose(NOW)).isTrue();
+        assertThat(storage.takeTurnToClose(NOW.plusSeconds(9))).isFalse();
+        assertThat(storage.takeTurnToClose(NOW.plusSeconds(10))).isTrue();
+    }
+}
