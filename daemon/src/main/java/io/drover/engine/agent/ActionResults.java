@@ -1,8 +1,9 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
+import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -57,7 +58,8 @@ final class ActionResults {
         }
         if (!action.what().isEmpty()) {
             Severity severity = action.isByLease() ? Severity.WARNING : Severity.INFO;
-            core.tell(severity, Topic.VM, vm.id, action.outcome(core.now) + " on " + core.self);
+            String text = action.outcome(core.now) + " on " + core.self;
+            core.tell(Reason.of(severity, action.event(), vm.id, text).on(core.self));
         }
     }
 
@@ -67,7 +69,7 @@ final class ActionResults {
             vm.stay().trouble =
                     "it is registered here as well, and stale: see \"Stale registrations\" in docs/hyperv.md";
             if (!before.equals(vm.stay().trouble)) {
-                core.tell(Severity.WARNING, Topic.VM, vm.id, vm.stay().trouble + " (" + core.self + ")");
+                core.tell(Severity.WARNING, EventKind.VM, vm.id, vm.stay().trouble + " (" + core.self + ")");
             }
         }
     }
@@ -76,7 +78,7 @@ final class ActionResults {
     void callOff(TrackedVm vm) {
         long id = Objects.requireNonNull(vm.pending.call()).id();
         core.decide(new NodeDecision.CallOff(id));
-        core.tell(Severity.INFO, Topic.VM, vm.id, "is not stopped on " + core.self + " after all");
+        core.tell(Severity.INFO, EventKind.VM, vm.id, "is not stopped on " + core.self + " after all");
         vm.mayShutDownUntil = core.in(core.settings.shutdownTimeout());
         ended(vm, id);
     }
@@ -141,7 +143,7 @@ final class ActionResults {
         if (isNews) {
             core.tell(
                     action.isByLease() ? Severity.ERROR : Severity.WARNING,
-                    Topic.VM,
+                    EventKind.VM,
                     vm.id,
                     action.failure() + " on " + core.self + ": " + text + (remedy.isEmpty() ? "" : "; " + remedy));
         }
@@ -217,7 +219,7 @@ final class ActionResults {
             vm.memory = vm.memory.withStartable(true);
         }
         if (!action.what().isEmpty() || store.next().failed()) {
-            core.tell(isCounted ? Severity.WARNING : Severity.INFO, Topic.VM, vm.id, store.why());
+            core.tell(isCounted ? Severity.WARNING : Severity.INFO, store.event(), vm.id, store.why());
         }
     }
 

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.LocalFolder;
@@ -8,7 +9,6 @@ import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -117,8 +117,12 @@ final class CoreState {
         markHold();
     }
 
-    void tell(Severity severity, Topic topic, Object subject, String text) {
-        decide(new NodeDecision.Tell(Reason.of(severity, topic, subject, text)));
+    void tell(Severity severity, EventKind kind, VmId vm, String text) {
+        tell(Reason.of(severity, kind, vm, text));
+    }
+
+    void tell(Reason reason) {
+        decide(new NodeDecision.Tell(reason));
     }
 
     /** Returns and clears the decisions made since the last call. */

@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -180,7 +181,7 @@ public final class Duties {
             return Optional.empty();
         }
         String why = "was found not running" + (guest.ending().isEmpty() ? "" : ": " + guest.ending());
-        return Optional.of(failed(record, why, settings, now));
+        return Optional.of(failed(record, EventKind.VM_CRASHED, why, settings, now));
     }
 
     /** Records a failure using the default settings. */
@@ -193,15 +194,21 @@ public final class Duties {
      * coordinator then decides what happens, and may assign it to another node.
      */
     public Duty.Store failed(VmRecord record, String why, ClusterSettings settings, Instant now) {
+        return failed(record, EventKind.VM, why, settings, now);
+    }
+
+    private Duty.Store failed(VmRecord record, EventKind event, String why, ClusterSettings settings, Instant now) {
         VmRecord counted = record.withFailure(new VmFailure(now, self, why, record.generation()));
         // A record keeps only this many failures, so a higher limit would never be reached.
         int most = Math.min(record.spec().maxRestarts(), VmRecord.FAILURES_KEPT - 1);
         long failures = ofThisStay(counted, settings.failover().restartWindow(), now);
         if (failures > most) {
             return new Duty.Store(
-                    counted.stopped(self), "is given back: " + why + "; failed " + failures + " times on " + self);
+                    counted.stopped(self),
+                    EventKind.VM_GIVEN_BACK,
+                    "is given back: " + why + "; failed " + failures + " times on " + self);
         }
-        return new Duty.Store(counted, why);
+        return new Duty.Store(counted, event, why);
     }
 
     private static long ofThisStay(VmRecord record, Duration window, Instant now) {

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.StorageMove;
@@ -12,7 +13,12 @@ import java.time.Duration;
  */
 public sealed interface Duty {
     /** Store this record: a claim, an adoption, a completed stop or a failure. */
-    record Store(VmRecord next, String why) implements Duty {}
+    record Store(VmRecord next, EventKind event, String why) implements Duty {
+        /** Creates a write whose event no program has to tell from others. */
+        public Store(VmRecord next, String why) {
+            this(next, EventKind.VM, why);
+        }
+    }
 
     /** Do nothing, whatever the other rules say: the guest is in other hands. */
     record LeaveAlone() implements Duty {}

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 
 /** Turns a duty into an action, once the lease and the age of the record allow it. */
@@ -95,7 +95,8 @@ final class DutyDispatch {
             vm.confirmation.ask(duty);
             reads.read(vm);
         } else if (duty instanceof Duty.TurnOffCopy copy) {
-            core.tell(Severity.ERROR, Topic.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());
+            core.tell(
+                    Severity.ERROR, EventKind.VM, vm.id, "a copy that must not run here is turned off: " + copy.why());
             actions.call(vm, PendingAction.Kind.STOP_COPY, "its copy is turned off", Duration.ZERO);
         } else if (duty instanceof Duty.Unlist) {
             clustered.unlist(vm.id);

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import java.time.Duration;
 import java.time.Instant;
@@ -78,7 +78,7 @@ final class GuestPolls {
             if (vm.identity.see(found.getOrDefault(vm.id, List.of()))) {
                 core.tell(
                         Severity.WARNING,
-                        Topic.VM,
+                        EventKind.VM,
                         vm.id,
                         (vm.identity.hasCopy()
                                         ? "a replica or another copy of it"

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmFailure;
 import java.time.Duration;
 import java.util.Optional;
@@ -28,7 +28,7 @@ final class LockedStorage {
             return false;
         }
         if (!vm.storage.isWaiting()) {
-            core.tell(Severity.WARNING, Topic.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
+            core.tell(Severity.WARNING, EventKind.VM, vm.id, "waits for its storage on " + core.self + ": " + text);
         }
         String awaited = isAway
                 ? "its storage to return"

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
@@ -130,7 +131,10 @@ final class OutsideActs {
                     : store(record.stopped(core.self), "is given up by " + core.self + ", because it is on " + finder);
         }
         if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
-            return store(record.stopped(core.self), "is given back, because " + core.self + " has another copy of it");
+            return Optional.of(new Duty.Store(
+                    record.stopped(core.self),
+                    EventKind.VM_GIVEN_BACK,
+                    "is given back, because " + core.self + " has another copy of it"));
         }
         if (isHeld) {
             return Optional.empty();

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
+import io.drover.model.EventKind;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -76,6 +77,17 @@ record PendingAction(
     String outcome(Instant now) {
         boolean isLate = !now.isBefore(givenUpAt.minus(Timeouts.CALL));
         return kind == Kind.SHUT_DOWN && isLate ? "did not shut down in time and is turned off" : what;
+    }
+
+    /** Returns the kind of event that reports this call's success. */
+    EventKind event() {
+        return switch (kind) {
+            case START -> EventKind.VM_STARTED;
+            case RESTORE -> EventKind.VM_RESTORED;
+            case RESUME -> EventKind.VM_RESUMED;
+            case PAUSE -> EventKind.VM_PAUSED_FOR_LEASE;
+            default -> EventKind.VM;
+        };
     }
 
     /** Describes the failure of this call, worded to follow the VM's name. */

@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import java.time.Duration;
 
 /** Starts migrations, and applies the {@link Recovery} rules to those with no session here. */
@@ -101,6 +101,6 @@ final class Recoveries {
     }
 
     private void tell(TrackedVm vm, Severity severity, String text) {
-        core.tell(severity, Topic.MIGRATION, vm.id, text + ", on " + core.self);
+        core.tell(severity, EventKind.MIGRATION, vm.id, text + ", on " + core.self);
     }
 }

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
+import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
 import io.drover.model.TimeOrder;
-import io.drover.model.Topic;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -113,7 +113,11 @@ final class SelfFencing {
             return;
         }
         core.markHold();
-        core.tell(Severity.WARNING, Topic.VM, vm.id, "is turned off on " + core.self + ": " + why);
+        core.tell(
+                Severity.WARNING,
+                EventKind.VM_TURNED_OFF_FOR_LEASE,
+                vm.id,
+                "is turned off on " + core.self + ": " + why);
         actions.cut(vm);
     }
 

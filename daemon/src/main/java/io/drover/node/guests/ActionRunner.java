@@ -13,12 +13,12 @@ import io.drover.engine.agent.WatchedRecord;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.Assignments;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.GuestControl;
 import io.drover.model.LeaseAction;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -211,9 +211,9 @@ final class ActionRunner {
             String files = "the files that " + vm.traits().host() + " had open";
             if (failure != null) {
                 String why = Failures.cause(failure).getMessage();
-                log.tell(Reason.of(Severity.WARNING, Topic.VM, vm.id(), files + " could not be closed: " + why));
+                log.tell(Reason.of(Severity.WARNING, EventKind.VM, vm.id(), files + " could not be closed: " + why));
             } else if (count > 0) {
-                log.tell(Reason.of(Severity.WARNING, Topic.VM, vm.id(), count + " of " + files + " are closed"));
+                log.tell(Reason.of(Severity.WARNING, EventKind.VM, vm.id(), count + " of " + files + " are closed"));
             }
         });
     }

@@ -46,6 +46,13 @@ class PresenceTest {
     }
 
     @Test
+    void aGuestWhoseTransferEndsLateIsNoCopyThatWasLeftBehind() {
+        presence.acknowledge(1);
+        presence.changed(GuestState.INCOMING, GuestState.PAUSED, 2);
+        assertThat(presence.hasArrived()).isTrue();
+    }
+
+    @Test
     void aGuestThatTheClusterBringsBackIsNotMissed() {
         presence.went(false);
         assertThat(presence.hasVanished()).isTrue();

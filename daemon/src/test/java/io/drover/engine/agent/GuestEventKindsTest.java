@@ -1,0 +1,69 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.EventKind;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** Incidents are told from the kinds of these events. */
+class GuestEventKindsTest {
+    private static final VmId VM = NodeWorld.vm(1);
+
+    private final NodeWorld world = new NodeWorld();
+
+    GuestEventKindsTest() {
+        world.runsHere(VM);
+        world.told.clear();
+    }
+
+    private List<EventKind> kinds() {
+        return world.told.stream()
+                .filter(NodeDecision.Tell.class::isInstance)
+                .map(tell -> ((NodeDecision.Tell) tell).reason().kind())
+                .filter(kind -> kind != EventKind.VM)
+                .toList();
+    }
+
+    private void leaseIs(LeaseState... states) {
+        for (LeaseState state : states) {
+            world.become(state);
+            world.settle();
+        }
+    }
+
+    @Test
+    void aGuestThatKeepsCrashingIsStartedAndThenGivenBack() {
+        for (int i = 0; i < 10; i++) {
+            world.guests.put(VM, GuestState.OFF);
+            world.pass(Duration.ofSeconds(3));
+        }
+        assertThat(kinds())
+                .startsWith(EventKind.VM_CRASHED, EventKind.VM_STARTED)
+                .endsWith(EventKind.VM_GIVEN_BACK);
+    }
+
+    @Test
+    void aShortLossOfTheLeasePausesAndResumes() {
+        leaseIs(LeaseState.ENDING, LeaseState.HELD);
+        assertThat(kinds()).containsExactly(EventKind.VM_PAUSED_FOR_LEASE, EventKind.VM_RESUMED);
+    }
+
+    @Test
+    void aLongLossEndsWithARestore() {
+        leaseIs(LeaseState.ENDING, LeaseState.GIVEN_UP, LeaseState.HELD);
+        assertThat(kinds()).containsExactly(EventKind.VM_PAUSED_FOR_LEASE, EventKind.VM_RESTORED);
+    }
+
+    @Test
+    void aGuestThatDoesNotPauseIsTurnedOff() {
+        world.failing.put(GuestControl.PAUSE, 10);
+        leaseIs(LeaseState.ENDING, LeaseState.NONE);
+        assertThat(kinds()).containsExactly(EventKind.VM_TURNED_OFF_FOR_LEASE);
+    }
+}
