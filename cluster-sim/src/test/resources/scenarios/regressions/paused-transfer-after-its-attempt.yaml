@@ -9,8 +9,8 @@ vms:
 timeline:
   - {at: 10s, hangNextCall: {node: node1, for: 15s}, migrate: {vm: web, to: node2}}
   - {at: 12s, process: {node: node1, action: restart}}
-  - {at: 24s, process: {node: node1, action: kill}}
-  - {at: 30s, process: {node: node1, action: restart}}
+  - {at: 27s, process: {node: node1, action: kill}}
+  - {at: 33s, process: {node: node1, action: restart}}
 until: 90s
 expect:
   vms:
