@@ -108,6 +108,8 @@ public final class ReportCodec {
                 .setFeatureLevel(report.abilities().featureLevel())
                 .setKeepsSavedGuests(report.abilities().keepsSavedGuests())
                 .setTransport(report.abilities().transport())
+                .setRunsQemu(report.abilities().runsQemu())
+                .setRegistersVms(report.abilities().hasRegistrations())
                 .setEnsembleSize(report.ensembleSize())
                 .setLeaseVoterSetVersion(report.lease().leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.lease().voters()));
@@ -223,18 +225,30 @@ public final class ReportCodec {
                         message.getLeaving(),
                         Times.fromProto(message.getClockAhead()),
                         deviceFaults),
-                new AbilityReport(
-                        TraitsCodec.fromProto(message.getAbilities()),
-                        Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
-                        message.getQueuesStarts(),
-                        message.getKeepsSavedGuests(),
-                        message.getTransport()),
+                abilities(message),
                 message.getVersion(),
                 message.getGrpcAddress(),
                 message.getHttpAddress(),
                 message.getLoginServersList(),
                 message.hasWindows() ? Optional.of(WindowsCodec.fromProto(message.getWindows())) : Optional.empty(),
                 message.getEnsembleSize());
+    }
+
+    /** Agents up to 0.3.0 do not say which kind of hypervisor they have, so it is guessed for them. */
+    private static AbilityReport abilities(ReportRequest message) {
+        HostAbilities host = TraitsCodec.fromProto(message.getAbilities());
+        return new AbilityReport(
+                host,
+                Math.max(FeatureLevel.FIRST, message.getFeatureLevel()),
+                message.getQueuesStarts(),
+                message.getKeepsSavedGuests(),
+                message.getTransport(),
+                message.hasRunsQemu()
+                        ? message.getRunsQemu()
+                        : message.getTransport().startsWith("qemu/"),
+                message.hasRegistersVms()
+                        ? message.getRegistersVms()
+                        : !host.computer().isEmpty() && !message.getKeepsSavedGuests());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

@@ -12,6 +12,7 @@ import java.util.List;
  * @param transport hypervisor and transport of its migrations, for example {@code qemu/tcp}
  * @param networks names of its virtual switches
  * @param version version of the hypervisor
+ * @param isQemu whether the hypervisor is QEMU, which takes a guest's machine from its record
  */
 public record HostFacts(
         long memory,
@@ -20,9 +21,22 @@ public record HostFacts(
         String machine,
         String transport,
         List<String> networks,
-        String version) {
+        String version,
+        boolean isQemu) {
     public HostFacts {
         cpuFeatures = List.copyOf(cpuFeatures);
         networks = List.copyOf(networks);
+    }
+
+    /** Describes a host with another hypervisor than QEMU. */
+    public HostFacts(
+            long memory,
+            int cpus,
+            List<String> cpuFeatures,
+            String machine,
+            String transport,
+            List<String> networks,
+            String version) {
+        this(memory, cpus, cpuFeatures, machine, transport, networks, version, false);
     }
 }

@@ -1,5 +1,7 @@
 package io.drover.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
+
 /**
  * What a host and its agent can do.
  *
@@ -8,17 +10,16 @@ package io.drover.model;
  *     assigned VMs at once
  * @param keepsSavedGuests whether saved guests cannot leave its host, so that a quick migration restarts them
  * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
+ * @param runsQemu whether the node runs QEMU guests, whose machines are on record
+ * @param hasRegistrations whether its host registers VMs whose files are on shares, as Hyper-V does
  */
+@RecordBuilder
 public record AbilityReport(
-        HostAbilities host, int featureLevel, boolean queuesStarts, boolean keepsSavedGuests, String transport) {
-
-    /** Whether the node runs QEMU guests, whose machines are on record. */
-    public boolean runsQemu() {
-        return transport.startsWith("qemu/");
-    }
-
-    /** Returns whether its host registers VMs whose files are on shares, as Hyper-V does. */
-    public boolean hasRegistrations() {
-        return !host.computer().isEmpty() && !keepsSavedGuests;
-    }
-}
+        HostAbilities host,
+        int featureLevel,
+        boolean queuesStarts,
+        boolean keepsSavedGuests,
+        String transport,
+        boolean runsQemu,
+        boolean hasRegistrations)
+        implements AbilityReportBuilder.With {}

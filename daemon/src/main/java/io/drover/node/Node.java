@@ -135,7 +135,7 @@ public final class Node {
     /**
      * Closes the node to new VMs while the supplier returns a reason. Existing VMs stay. Call before starting.
      *
-     * @param why see {@link io.drover.model.NodeReport#closedFor}; called on the node's loop, must not block
+     * @param why see {@link io.drover.model.HealthReport#closedFor}; called on the node's loop, must not block
      */
     public void closedFor(Supplier<Optional<String>> why) {
         reporting.closedFor(why);

@@ -105,7 +105,7 @@ final class Reporting {
     /**
      * Closes the node to new VMs while the supplier returns a reason. May be called before the node starts.
      *
-     * @param why see {@link NodeReport#closedFor}; called on the node's loop, must not block
+     * @param why see {@link HealthReport#closedFor}; called on the node's loop, must not block
      */
     void closedFor(Supplier<Optional<String>> why) {
         closedFor.add(why);
@@ -302,7 +302,9 @@ final class Reporting {
                         FeatureLevel.NEWEST,
                         true,
                         !ports.moves().hasRegistrations(),
-                        now.facts.transport()),
+                        now.facts.transport(),
+                        now.facts.isQemu(),
+                        ports.moves().hasRegistrations()),
                 self.version(),
                 self.grpcAddress(),
                 self.httpAddress(),

@@ -50,7 +50,7 @@ public final class FakeHost {
     private boolean remembersOtherRecords;
     private boolean queuesStarts;
     private boolean keepsSavedGuests;
-    private String transport = "";
+    private boolean runsQemu;
     private HostAbilities abilities = HostAbilities.UNKNOWN;
     private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
@@ -335,7 +335,7 @@ public final class FakeHost {
     }
 
     public void runsQemu() {
-        transport = "qemu/tcp";
+        runsQemu = true;
     }
 
     public void slow() {
@@ -383,13 +383,19 @@ public final class FakeHost {
                         highestEpoch,
                         remembersOtherRecords),
                 new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults),
-                new AbilityReport(abilities, featureLevel, queuesStarts, keepsSavedGuests, transport),
+                new AbilityReport(
+                        abilities, featureLevel, queuesStarts, keepsSavedGuests, "fake/tcp", runsQemu, isLikeHyperv()),
                 "test",
                 id + ":7000",
                 id + ":8000",
                 loginServers,
                 windows,
                 0);
+    }
+
+    /** A test makes a Hyper-V host by giving it a computer name. */
+    private boolean isLikeHyperv() {
+        return !abilities.computer().isEmpty() && !keepsSavedGuests;
     }
 
     /** Runs the agent for one round. */

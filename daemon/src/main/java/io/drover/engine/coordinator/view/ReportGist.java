@@ -61,12 +61,7 @@ final class ReportGist {
         shares.replaceAll((share, reach) -> new ShareReach(reach.state(), Duration.ZERO));
         Optional<LocalFolder> folder =
                 host.localFolder().map(local -> new LocalFolder(local.path(), inSteps(local.free())));
-        return new AbilityReport(
-                host.withShares(shares).withLocalFolder(folder),
-                said.featureLevel(),
-                said.queuesStarts(),
-                said.keepsSavedGuests(),
-                said.transport());
+        return said.withHost(host.withShares(shares).withLocalFolder(folder));
     }
 
     private static long inSteps(long bytes) {

@@ -57,7 +57,8 @@ public final class QemuHost {
                 QemuCommandLine.BASIC.type(),
                 "qemu/tcp",
                 bridges(),
-                "QEMU " + qemu.version());
+                "QEMU " + qemu.version(),
+                true);
     }
 
     public synchronized QemuAbilities abilities() {
