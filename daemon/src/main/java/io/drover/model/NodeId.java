@@ -21,8 +21,9 @@ public record NodeId(String value) implements Comparable<NodeId> {
     }
 
     @Override
+    @SuppressWarnings("ReferenceEquality") // only a shortcut
     public int compareTo(NodeId other) {
-        return value.compareTo(other.value);
+        return this == other ? 0 : value.compareTo(other.value);
     }
 
     // Names are compared all the time, and a record's own methods are slow without the second compiler.

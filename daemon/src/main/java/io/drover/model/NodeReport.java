@@ -1,11 +1,13 @@
 package io.drover.model;
 
 import io.soabase.recordbuilder.core.RecordBuilder;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * An agent's report on its node. Never stored.
@@ -54,5 +56,16 @@ public record NodeReport(
     /** Returns a copy with the given renewals. */
     public NodeReport with(List<RenewalSeen> seen) {
         return NodeReportBuilder.builder(this).lease(lease.withRenewals(seen)).build();
+    }
+
+    /** Returns the names of the guests that pass a test, in the order of the report. */
+    public List<VmId> guestsThat(Predicate<GuestReport> test) {
+        List<VmId> names = new ArrayList<>();
+        for (GuestReport guest : guests) {
+            if (test.test(guest)) {
+                names.add(guest.vm());
+            }
+        }
+        return names;
     }
 }

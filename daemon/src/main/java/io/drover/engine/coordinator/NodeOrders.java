@@ -35,8 +35,10 @@ public record NodeOrders(
 
     public NodeOrders {
         cancellations = List.copyOf(cancellations);
-        listings = Collections.unmodifiableSortedSet(new TreeSet<>(listings));
-        shares = Collections.unmodifiableMap(new TreeMap<>(shares));
+        listings = listings.isEmpty()
+                ? Collections.emptySortedSet()
+                : Collections.unmodifiableSortedSet(new TreeSet<>(listings));
+        shares = shares.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(shares));
         orphans = List.copyOf(orphans);
         cleared = List.copyOf(cleared);
         resets = List.copyOf(resets);

@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
 import io.drover.model.NodeReport;
 import io.drover.model.Phase;
 import io.drover.model.Shares;
@@ -81,10 +80,8 @@ public final class StorageOrders {
      * @param cluster asked only if a VM waits
      */
     public static List<VmId> orphans(Supplier<ClusterView> cluster, NodeReport report) {
-        List<VmId> waiting = report.guests().stream()
-                .filter(guest -> !guest.isInMemory() && !guest.waitsFor().isEmpty())
-                .map(GuestReport::vm)
-                .toList();
+        List<VmId> waiting = report.guestsThat(
+                guest -> !guest.isInMemory() && !guest.waitsFor().isEmpty());
         if (waiting.isEmpty()) {
             return waiting;
         }

@@ -9,6 +9,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A node's own side of its lease, for one incarnation. The state transitions are:
@@ -48,6 +49,12 @@ public final class LeaseHolder {
     /** The time the promises leave for self-fencing. */
     private Duration room;
 
+    /** Null after the terms or the time to self-fence have changed. */
+    private @Nullable Margins margins;
+
+    /** {@link ReleaseTime#early} and {@link ReleaseTime#lead} for one room. Every answer of a voter needs them. */
+    private record Margins(Duration room, long earlyNanos, long leadNanos) {}
+
     private boolean revoked;
     private long endsAt;
     private boolean hasDeadline;
@@ -86,6 +93,7 @@ public final class LeaseHolder {
             keepDeadline();
         }
         terms = next;
+        margins = null;
         Duration wanted = wanted();
         lengthNanos = lengthOf(wanted);
         longestWanted = TimeOrder.longer(longestWanted, wanted);
@@ -239,6 +247,9 @@ public final class LeaseHolder {
      * @param since a voter counts as live only if it granted a request sent after this time
      */
     public boolean needs(NodeId voter, long since) {
+        if (!voters.members().contains(voter)) {
+            return false;
+        }
         int others = 0;
         for (NodeId member : voters.members()) {
             Promise promise = promises.get(member);
@@ -246,7 +257,7 @@ public final class LeaseHolder {
                 others++;
             }
         }
-        return voters.members().contains(voter) && voters.members().size() > 1 && others < voters.majority();
+        return voters.members().size() > 1 && others < voters.majority();
     }
 
     /** Whether a majority of the voters has ever promised. The times below are meaningful only if so. */
@@ -261,12 +272,24 @@ public final class LeaseHolder {
 
     /** Returns when all guests must have stopped: no later than the expiry of the last majority of promises. */
     public long endsAt() {
-        return endsAt - release.early(terms, room).toNanos();
+        return endsAt - margins().earlyNanos;
     }
 
     /** Returns when pausing must begin. */
     public long pausesAt() {
-        return endsAt() - release.lead(terms, room).toNanos();
+        return endsAt() - margins().leadNanos;
+    }
+
+    private Margins margins() {
+        Margins known = margins;
+        if (known == null || !known.room.equals(room)) {
+            known = new Margins(
+                    room,
+                    release.early(terms, room).toNanos(),
+                    release.lead(terms, room).toNanos());
+            margins = known;
+        }
+        return known;
     }
 
     /**

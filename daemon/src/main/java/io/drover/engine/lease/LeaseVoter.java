@@ -183,7 +183,7 @@ public final class LeaseVoter {
     /** Drops the promises to a node's earlier incarnations, now that this one holds its own lease. */
     public void earlierEnd(NodeId node, long incarnation) {
         Seen last = seen.get(node);
-        if (last != null && last.incarnation == incarnation) {
+        if (last != null && last.incarnation == incarnation && last.earlierUntil.isPresent()) {
             seen.put(node, new Seen(incarnation, last.at, last.promisedUntil, Optional.empty()));
         }
         LongPromise inherited = inheritedLonger.get(node);

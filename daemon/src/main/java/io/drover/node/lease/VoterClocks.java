@@ -7,8 +7,10 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * Compares the voters' clocks with this node's. Stored deadlines use the majority's time, so one wrong clock cannot
@@ -23,6 +25,9 @@ final class VoterClocks {
 
     private final Map<NodeId, Duration> aheadOf = new HashMap<>();
 
+    /** The voters whose clocks are beyond the tolerance. Usually there is none, and no median is needed. */
+    private final Set<NodeId> differing = new HashSet<>();
+
     /**
      * Records a voter's answer.
      *
@@ -32,7 +37,13 @@ final class VoterClocks {
      */
     void answered(NodeId voter, Duration trip, Instant shown, Instant own) {
         if (trip.compareTo(TRIP_MOST) <= 0) {
-            aheadOf.put(voter, Duration.between(shown, own));
+            Duration ahead = Duration.between(shown, own);
+            aheadOf.put(voter, ahead);
+            if (isTolerable(ahead)) {
+                differing.remove(voter);
+            } else {
+                differing.add(voter);
+            }
         }
     }
 
@@ -41,6 +52,9 @@ final class VoterClocks {
      * correct or fewer than a majority of clocks are known.
      */
     Duration ahead(VoterSet voters) {
+        if (differing.isEmpty()) {
+            return Duration.ZERO;
+        }
         List<Duration> known = new ArrayList<>();
         for (NodeId voter : voters.members()) {
             Duration ahead = aheadOf.get(voter);
@@ -54,8 +68,10 @@ final class VoterClocks {
         }
         // Given two clocks, use the one that is behind, so that nothing expires early.
         Duration middle = known.get(known.size() / 2);
-        return middle.compareTo(TOLERANCE) < 0 && middle.plus(TOLERANCE).compareTo(Duration.ZERO) > 0
-                ? Duration.ZERO
-                : middle;
+        return isTolerable(middle) ? Duration.ZERO : middle;
+    }
+
+    private static boolean isTolerable(Duration ahead) {
+        return ahead.compareTo(TOLERANCE) < 0 && ahead.plus(TOLERANCE).compareTo(Duration.ZERO) > 0;
     }
 }

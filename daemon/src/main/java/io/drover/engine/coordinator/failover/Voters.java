@@ -15,6 +15,7 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.VoterSet;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -121,15 +122,21 @@ public final class Voters {
         if (!untold.isEmpty()) {
             duties.add(new FencingDuty.Announce(voters, revoked(view), untold));
         }
-        // Every voter revokes a gone node, even if the proof did not come from the voters.
-        view.nodes().values().stream()
-                .map(NodeView::record)
-                .filter(NodeStates::isGone)
-                .forEach(gone -> revokeAt(voters, gone, view, duties));
-        if (voters.known()) {
+        List<NodeRecord> revoked = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            if (node.record().fencing() != FencingState.CLEAR) {
+                revoked.add(node.record());
+            }
+        }
+        for (NodeRecord node : revoked) {
+            // Every voter revokes a gone node, even if the proof did not come from the voters.
+            if (NodeStates.isGone(node)) {
+                revokeAt(voters, node, view, duties);
+            }
+        }
+        if (voters.known() && !revoked.isEmpty()) {
             wanted(view)
-                    .ifPresent(change -> view.nodes().values().stream()
-                            .map(NodeView::record)
+                    .ifPresent(change -> revoked.stream()
                             .filter(node -> !keeps(change.next(), node, view))
                             .forEach(node -> revokeAt(change.next(), node, view, duties)));
         }
@@ -150,6 +157,10 @@ public final class Voters {
      * survives fewer failures, so it grows as soon as no node relies on the previous one.
      */
     private static Optional<Change> wanted(ClusterView view) {
+        if (!view.takeovers().isEmpty()) {
+            // Rounds are frequent during a fencing, and no change is due then.
+            return Optional.empty();
+        }
         return VoterChoice.next(view)
                 .filter(change -> hasRested(view)
                         || (change.next().members().size()
@@ -252,8 +263,12 @@ public final class Voters {
 
     /** Returns the members that have not confirmed revoking the node. */
     private static SortedSet<NodeId> open(VoterSet next, NodeRecord node, ClusterView view) {
-        SortedSet<NodeId> open = new TreeSet<>(next.members());
-        open.removeIf(voter -> view.findings().isRevoked(voter, node.id(), node.incarnation()));
+        SortedSet<NodeId> open = new TreeSet<>();
+        for (NodeId voter : next.members()) {
+            if (!view.findings().isRevoked(voter, node.id(), node.incarnation())) {
+                open.add(voter);
+            }
+        }
         return open;
     }
 

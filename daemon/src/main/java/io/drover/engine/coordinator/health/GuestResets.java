@@ -38,10 +38,7 @@ public final class GuestResets {
      * @param cluster asked only if a guest is silent
      */
     public static List<VmId> due(Supplier<ClusterView> cluster, NodeReport report) {
-        List<VmId> silent = report.guests().stream()
-                .filter(guest -> guest.vitals() == Vitals.SILENT)
-                .map(GuestReport::vm)
-                .toList();
+        List<VmId> silent = report.guestsThat(guest -> guest.vitals() == Vitals.SILENT);
         if (silent.isEmpty()) {
             return silent;
         }

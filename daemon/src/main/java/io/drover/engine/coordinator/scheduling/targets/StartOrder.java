@@ -46,10 +46,7 @@ public final class StartOrder {
      * @param cluster asked only if a VM waits
      */
     public static List<VmId> cleared(Supplier<ClusterView> cluster, NodeReport report) {
-        List<VmId> waiting = report.guests().stream()
-                .filter(guest -> guest.waitsFor().equals(GuestReport.DEPENDENCIES))
-                .map(GuestReport::vm)
-                .toList();
+        List<VmId> waiting = report.guestsThat(guest -> guest.waitsFor().equals(GuestReport.DEPENDENCIES));
         if (waiting.isEmpty()) {
             return waiting;
         }
