@@ -140,6 +140,23 @@ choose_memory() {
     esac
 }
 
+# Adds to flags, and sets memory. Histories spread their time over thousands of methods. With its usual thoroughness the
+# second compiler needs minutes for them, and a processor that could play seeds.
+tune_for_fuzzing() {
+    flags="$flags -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:TypeProfileLevel=0"
+    flags="$flags -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OptoRegScheduling -XX:Tier3DelayOn=1000"
+    flags="$flags -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000"
+    flags="$flags -XX:Tier4CompileThreshold=40000"
+    memory='-Xms256m -Xmn128m -Xmx2g'
+    # Java warns if it is asked for large pages that the kernel does not offer.
+    large_pages=/sys/kernel/mm/transparent_hugepage/enabled
+    if [ -r "$large_pages" ] && read -r offered <"$large_pages"; then
+        case $offered in
+            *'[madvise]'*) memory="$memory -XX:+UseTransparentHugePages" ;;
+        esac
+    fi
+}
+
 # Whether there is a class-data archive that is not older than what it was made from. The virtual machine checks it once
 # more, jar by jar, and goes without it if it does not fit.
 has_archive() { # SERVICE
@@ -177,6 +194,7 @@ launch() {
         # would spend half of its time collecting garbage.
         [ "${1:-}" = plan ] || flags="$flags -XX:TieredStopAtLevel=4"
         memory='-Xms128m -Xmn48m -Xmx2g'
+        [ "${1:-}" != fuzz ] || tune_for_fuzzing
     fi
 
     # drover-sim measures drover.command, and drover finds drover-start beside it.

@@ -71,6 +71,12 @@ if exist "%archives%-agent.jsa" if "%archives: =%"=="%archives%" set "passed_on=
 rem The simulator runs for minutes, so the optimizing compiler pays off.
 if "%DROVER_PROGRAM%"=="drover-sim" set "flags=%flags% -XX:TieredStopAtLevel=4"
 if "%DROVER_PROGRAM%"=="drover-sim" set "memory=-Xms128m -Xmn48m -Xmx2g"
+rem Fuzzing has thousands of warm methods. With its usual thoroughness that compiler needs minutes for them.
+if "%~1"=="fuzz" set "flags=%flags% -XX:MaxInlineLevel=4 -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:TypeProfileLevel=0"
+if "%~1"=="fuzz" set "flags=%flags% -XX:LoopOptsCount=5 -XX:LoopUnrollLimit=0 -XX:-OptoRegScheduling -XX:Tier3DelayOn=1000"
+if "%~1"=="fuzz" set "flags=%flags% -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=2000"
+if "%~1"=="fuzz" set "flags=%flags% -XX:Tier4CompileThreshold=40000"
+if "%~1"=="fuzz" set "memory=-Xms256m -Xmn128m -Xmx2g"
 if "%~1"=="--make-archive" goto make_archive
 "%java%" %flags% %memory% %DROVER_JAVA_OPTS% %use_archive% "-Ddrover.jvm.flags=%passed_on%" -jar "%jar%" %*
 exit /b %ERRORLEVEL%

@@ -172,7 +172,11 @@ final class AgentCalls implements VoterCalls, ReportLine {
 
     private <T> CompletableFuture<T> within(Duration deadline) {
         CompletableFuture<T> answer = new CompletableFuture<>();
-        program.after(deadline.toNanos(), () -> answer.completeExceptionally(new TimeoutException("no answer")));
+        program.after(deadline.toNanos(), () -> {
+            if (!answer.isDone()) {
+                answer.completeExceptionally(new TimeoutException("no answer"));
+            }
+        });
         return answer;
     }
 
