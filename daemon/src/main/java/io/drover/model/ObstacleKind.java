@@ -12,6 +12,8 @@ public enum ObstacleKind {
     NO_SWITCH,
     /** The host has a replica or another copy of the VM. */
     OTHER_COPY,
+    /** The host has kept a registration of the VM from before a failover. */
+    STALE_REGISTRATION,
     /** The host names no folder for the VM's local files. */
     NO_LOCAL_FOLDER,
     /** The host has no room for the VM's local files. The cause is the folder. */

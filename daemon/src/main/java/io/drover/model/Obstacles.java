@@ -60,6 +60,14 @@ public final class Obstacles {
         return of(ObstacleKind.OTHER_COPY, "", "has a replica or another copy of it", "choose another host");
     }
 
+    public static Obstacle staleRegistration() {
+        return of(
+                ObstacleKind.STALE_REGISTRATION,
+                "",
+                "has a stale registration of it",
+                "see \"Stale registrations\" in docs/hyperv.md");
+    }
+
     public static Obstacle noLocalFolder() {
         return of(
                 ObstacleKind.NO_LOCAL_FOLDER,

@@ -26,7 +26,7 @@ import java.util.stream.Stream;
 
 /**
  * Where the VMs are by the records, and where else they could be. It tries all combinations and shares no code with the
- * product's planners, so that it can judge them. It knows only memory, possible owners and enforced rules. Single use.
+ * product's planners, so that it can judge them. It knows only memory, possible owners, stale registrations and enforced rules. Single use.
  */
 public final class Seating {
     private final ClusterSettings settings;
@@ -34,8 +34,10 @@ public final class Seating {
     private final Map<VmId, VmSpec> specs = new TreeMap<>();
     private final Map<VmId, NodeId> seats = new TreeMap<>();
     private final Set<VmId> wanted = new TreeSet<>();
+    private final SimCluster cluster;
 
     public Seating(SimCluster cluster) {
+        this.cluster = cluster;
         Ensemble records = cluster.world().ensemble();
         settings = records.truth(RecordKey.CONFIG).orElse(cluster.plan().settings());
         cluster.plan().nodes().stream()
@@ -90,6 +92,7 @@ public final class Seating {
                 NodeId from = Objects.requireNonNull(seats.remove(vm));
                 boolean mayMove = !node.equals(from)
                         && spec(vm).movesLive()
+                        && !isStale(vm, node)
                         && !isTied(vm, rule)
                         && joinsItsGroup(vm, node)
                         && hasRoom(vm, node)
@@ -106,6 +109,16 @@ public final class Seating {
             }
         }
         return Optional.empty();
+    }
+
+    /** Hyper-V receives no VM of which it has a registration already. */
+    private boolean isStale(VmId vm, NodeId node) {
+        return cluster.world().hasRegistrations()
+                && cluster.machine(node)
+                        .hypervisor()
+                        .state(vm)
+                        .filter(state -> !state.isInMemory())
+                        .isPresent();
     }
 
     /** A VM that another rule keeps with others never moves alone, even while those are off. */
@@ -159,7 +172,9 @@ public final class Seating {
     /** Whether anything but memory limits where VMs go. */
     boolean hasLimits() {
         return enforced().findAny().isPresent()
-                || specs.values().stream().anyMatch(vm -> !vm.possibleOwners().isEmpty());
+                || specs.values().stream().anyMatch(vm -> !vm.possibleOwners().isEmpty())
+                || seats.keySet().stream()
+                        .anyMatch(vm -> memory.keySet().stream().anyMatch(node -> isStale(vm, node)));
     }
 
     private boolean hasRoom(VmId vm, NodeId node) {

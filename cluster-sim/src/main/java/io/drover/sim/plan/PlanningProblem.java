@@ -89,7 +89,8 @@ public record PlanningProblem(
                     List.of(),
                     (long) CPU_RATIO * node.cpus,
                     Limits.VMS_PER_NODE,
-                    HostAbilities.UNKNOWN);
+                    HostAbilities.UNKNOWN,
+                    Set.of());
             for (VmSpec vm : residents.getOrDefault(node.id, List.of())) {
                 host = host.with(vm);
             }

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * The hard constraints on one party of VMs. Every planner asks here. A host must be open, be a possible owner, have the
- * VMs' networks and whatever else they need, satisfy the enforced rules, and have room: memory, processors and places
+ * VMs' networks and whatever else they need, have no stale registration of them, satisfy the enforced rules, and have room: memory, processors and places
  * for VMs.
  *
  * <p>It notes where the party's partners are when it is created. Used by one thread.
@@ -121,7 +121,8 @@ final class Fit {
                 return Optional.of(Obstacles.noSwitch(network, host.id()));
             }
         }
-        return host.abilities().lack(vm);
+        Optional<Obstacle> lack = host.abilities().lack(vm);
+        return lack.isEmpty() && host.stale().contains(vm.id()) ? Optional.of(Obstacles.staleRegistration()) : lack;
     }
 
     private Optional<Obstacle> tooNear(VmSpec vm, Host host) {

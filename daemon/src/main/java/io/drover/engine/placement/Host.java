@@ -26,6 +26,7 @@ import java.util.Set;
  * @param cpusFree how many more virtual processors it may run; may be negative
  * @param guestsMax the most VMs that it may have
  * @param abilities what it has to offer besides room and switches
+ * @param stale the VMs that it cannot take, because it has kept their registrations from before a failover
  */
 public record Host(
         NodeId id,
@@ -38,7 +39,8 @@ public record Host(
         List<String> networks,
         long cpusFree,
         int guestsMax,
-        HostAbilities abilities) {
+        HostAbilities abilities,
+        Set<VmId> stale) {
 
     /** More virtual processors than any host's VMs have together. */
     public static final long ANY_CPUS = 1L << 50;
@@ -47,6 +49,7 @@ public record Host(
         vms = PersistentSet.copyOf(vms);
         leaving = PersistentSet.copyOf(leaving);
         networks = List.copyOf(networks);
+        stale = Set.copyOf(stale);
     }
 
     /** Creates a host without limits of its own on processors and VMs. */
@@ -70,7 +73,8 @@ public record Host(
                 networks,
                 ANY_CPUS,
                 Limits.VMS_PER_NODE,
-                HostAbilities.UNKNOWN);
+                HostAbilities.UNKNOWN,
+                Set.of());
     }
 
     /** Returns the number of current and incoming VMs. */
@@ -96,7 +100,8 @@ public record Host(
                 networks,
                 cpusFree - vm.cpus(),
                 guestsMax,
-                abilities.after(vm.traits().carriedBytes()));
+                abilities.after(vm.traits().carriedBytes()),
+                stale);
     }
 
     /** Returns this host after the VM has left, whether or not it is leaving already. */
@@ -126,7 +131,8 @@ public record Host(
                 networks,
                 cpusFree + cpus,
                 guestsMax,
-                abilities);
+                abilities,
+                stale);
     }
 
     /** Returns this host closed for the given reason, unless it is already closed. */
@@ -149,11 +155,30 @@ public record Host(
                         networks,
                         cpusFree,
                         guestsMax,
-                        abilities);
+                        abilities,
+                        stale);
     }
 
     /** Returns this host without a place for one more VM. */
     public Host full() {
-        return new Host(id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, cpusFree, 0, abilities);
+        return new Host(
+                id, closed, health, memoryTotal, memoryFree, vms, leaving, networks, cpusFree, 0, abilities, stale);
+    }
+
+    /** Returns this host as it would be without stale registrations. */
+    Host cleaned() {
+        return new Host(
+                id,
+                closed,
+                health,
+                memoryTotal,
+                memoryFree,
+                vms,
+                leaving,
+                networks,
+                cpusFree,
+                guestsMax,
+                abilities,
+                Set.of());
     }
 }

@@ -158,7 +158,7 @@ public final class WhatIf {
                 .map(vm -> VmSpec.of(vm.id(), vm.memory()).withPossibleOwners(vm.possibleOwners()))
                 .toList();
         Fit fit = new Fit(new Party(bare, Set.of()), rest, affinity, Set.of());
-        return rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host));
+        return rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host.cleaned()));
     }
 
     private FailureImpact worst(int count) {

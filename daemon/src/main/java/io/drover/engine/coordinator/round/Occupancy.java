@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.engine.placement.Host;
@@ -100,6 +101,10 @@ final class Occupancy {
 
     /** Replaces a VM's record. */
     void put(VmRecord next) {
+        VmRecord before = vms.get(next.id());
+        if (isCounted && before != null && StaleRegistrations.isOwned(before) != StaleRegistrations.isOwned(next)) {
+            StaleRegistrations.nodes(view, before).forEach(this::nodeChanged);
+        }
         changedVms.add(next.id());
         change(next.id(), () -> vms = vms.with(next));
     }
@@ -261,7 +266,8 @@ final class Occupancy {
                 policy.vmsPerNode(),
                 report.map(said -> said.abilities().host())
                         .orElse(HostAbilities.UNKNOWN)
-                        .after(load.files));
+                        .after(load.files),
+                StaleRegistrations.barring(node, vms));
     }
 
     private long cpusOf(Set<VmId> here) {

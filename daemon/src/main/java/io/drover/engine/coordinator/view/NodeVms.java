@@ -17,26 +17,28 @@ import java.util.Map;
  * @param guests the node's last report
  * @param absent the VMs on record that the node does not have in memory
  * @param unplaced the guests in memory that no record places on the node
+ * @param leftOver the guests that are off or saved, and whose phase does not name the node
  */
 public record NodeVms(
         PersistentMap<VmId, VmRecord> records,
         Map<VmId, GuestReport> guests,
         PersistentSet<VmId> absent,
-        PersistentSet<VmId> unplaced) {
+        PersistentSet<VmId> unplaced,
+        PersistentSet<VmId> leftOver) {
 
-    static final NodeVms NONE =
-            new NodeVms(PersistentMap.empty(), Map.of(), PersistentSet.empty(), PersistentSet.empty());
+    static final NodeVms NONE = new NodeVms(
+            PersistentMap.empty(), Map.of(), PersistentSet.empty(), PersistentSet.empty(), PersistentSet.empty());
 
     NodeVms with(VmRecord vm) {
-        return new NodeVms(records.with(vm.id(), vm), guests, absent, unplaced).compared(vm.id());
+        return new NodeVms(records.with(vm.id(), vm), guests, absent, unplaced, leftOver).compared(vm.id());
     }
 
     NodeVms without(VmId vm) {
-        return new NodeVms(records.without(vm), guests, absent, unplaced).compared(vm);
+        return new NodeVms(records.without(vm), guests, absent, unplaced, leftOver).compared(vm);
     }
 
     NodeVms reporting(Map<VmId, GuestReport> reported) {
-        NodeVms next = new NodeVms(records, reported, absent, unplaced);
+        NodeVms next = new NodeVms(records, reported, absent, unplaced, leftOver);
         for (VmId vm : next.guestsChangedSince(this)) {
             next = next.compared(vm);
         }
@@ -73,6 +75,7 @@ public record NodeVms(
                 records,
                 guests,
                 absent.with(vm, record != null && !isInMemory),
-                unplaced.with(vm, isInMemory && !isPlaced));
+                unplaced.with(vm, isInMemory && !isPlaced),
+                leftOver.with(vm, guest != null && !isInMemory && record == null));
     }
 }

@@ -12,10 +12,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.AffinityRule;
 import io.drover.model.Care;
 import io.drover.model.DrainStatus;
 import io.drover.model.FailureImpact;
+import io.drover.model.GuestState;
 import io.drover.model.HostAbilities;
 import io.drover.model.LocalFolder;
 import io.drover.model.MoveKind;
@@ -64,6 +66,7 @@ class OneAnswerTest extends AffinityRulesFixture {
                 ObstacleKind.NO_MEMORY,
                 ObstacleKind.NO_DISK_SPACE,
                 ObstacleKind.UNMET_NEED,
+                ObstacleKind.STALE_REGISTRATION,
                 ObstacleKind.RULE);
     }
 
@@ -96,6 +99,7 @@ class OneAnswerTest extends AffinityRulesFixture {
                     }
                 },
                 ObstacleKind.NO_HOST,
+                ObstacleKind.STALE_REGISTRATION,
                 ObstacleKind.NOT_LIVE);
     }
 
@@ -120,6 +124,7 @@ class OneAnswerTest extends AffinityRulesFixture {
                     });
                 },
                 ObstacleKind.NO_HOST,
+                ObstacleKind.STALE_REGISTRATION,
                 ObstacleKind.NOT_PROTECTED,
                 ObstacleKind.NO_AUTO_START);
     }
@@ -129,6 +134,7 @@ class OneAnswerTest extends AffinityRulesFixture {
         forAll(
                 (cluster, node) -> {
                     Map<VmRecord, Validation.Outlook> outlooks = failovers(cluster, node);
+                    ClusterView before = cluster.view();
 
                     cluster.host(node).powerOff();
                     cluster.ticks(20);
@@ -141,13 +147,18 @@ class OneAnswerTest extends AffinityRulesFixture {
                         if (outlook.isPossible()) {
                             assertThat(running)
                                     .as("%s: %s", vm.id(), cluster.told())
-                                    .hasSize(1);
+                                    .hasSize(1)
+                                    .noneMatch(host -> before.nodes()
+                                            .get(host)
+                                            .guest(vm.id())
+                                            .isPresent());
                         } else if (outlook.finding() == Validation.Finding.OPTED_OUT) {
                             assertThat(running).as("%s", outlook).isEmpty();
                         }
                     });
                 },
                 ObstacleKind.NO_HOST,
+                ObstacleKind.STALE_REGISTRATION,
                 ObstacleKind.NOT_PROTECTED,
                 ObstacleKind.NO_AUTO_START);
     }
@@ -196,10 +207,14 @@ class OneAnswerTest extends AffinityRulesFixture {
         }
         for (int i = count * (2 + random.nextInt(3)); i > 0; i--) {
             String host = "hv" + (1 + random.nextInt(count));
+            String other = "hv" + (1 + random.nextInt(count));
             VmSpec vm = vm("vm" + i, host, "hv" + (1 + random.nextInt(count)), random);
             if (cluster.host(host).memoryHeld() + vm.memory()
                     <= cluster.host(host).memory()) {
                 cluster.running(vm, host);
+            }
+            if (!other.equals(host) && random.nextInt(3) == 0) {
+                cluster.host(other).guest(vm.id().value(), GuestState.OFF, 0);
             }
         }
         return with(cluster, rules(cluster, random)).ticks(2);

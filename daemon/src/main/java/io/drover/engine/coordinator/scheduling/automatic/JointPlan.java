@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Planner;
@@ -26,12 +27,14 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /**
@@ -63,7 +66,53 @@ public final class JointPlan {
         List<Host> hosts = round.hosts();
         List<Demand> leaving = new ArrayList<>();
         emptying.forEach(operation -> leaving.addAll(leaving(round, hosts, operation)));
-        Solution spread = spread(round, hosts, with(round, hosts, leaving, starting));
+        List<Demand> all = with(round, hosts, leaving, starting);
+        List<Demand> sure =
+                all.stream().map(demand -> avoidingStale(round, demand)).toList();
+        Solution spread = spread(round, hosts, sure);
+        if (spread.left().isEmpty() || sure.equals(all)) {
+            plan(round, leaving, starting, spread);
+            return;
+        }
+        reserveSurePlaces(round, starting);
+        List<VmRecord> rest =
+                starting.stream().filter(vm -> Starts.isDue(round, vm)).toList();
+        plan(round, leaving, rest, spread(round, round.hosts(), with(round, round.hosts(), leaving, rest)));
+    }
+
+    /** Bars the hosts that a VM without an owner tries only last. See {@link StaleRegistrations}. */
+    private static Demand avoidingStale(Round round, Demand demand) {
+        Set<NodeId> barred = new HashSet<>(demand.barred());
+        demand.party().movers().stream()
+                .map(vm -> round.vm(vm.id()).orElseThrow())
+                .filter(vm -> !StaleRegistrations.isOwned(vm))
+                .forEach(vm -> barred.addAll(StaleRegistrations.nodes(round.view(), vm)));
+        return new Demand(demand.party(), barred, demand.only());
+    }
+
+    /** Gives out the places that a forecast has promised, before a start that is likely to fail can take one. */
+    private static void reserveSurePlaces(Round round, List<VmRecord> starting) {
+        List<Host> hosts = round.hosts();
+        List<VmRecord> ready = ready(round, starting);
+        Function<List<VmRecord>, Solution> planner = vms -> RoomMaking.plan(
+                round,
+                settled(round, hosts),
+                with(round, hosts, List.of(), vms).stream()
+                        .map(demand -> avoidingStale(round, demand))
+                        .toList());
+        Solution plan = planner.apply(ready);
+        List<VmRecord> able = able(round, ready, plan);
+        carryOut(round, able.size() < ready.size() ? planner.apply(able) : plan);
+    }
+
+    private static List<VmRecord> ready(Round round, List<VmRecord> starting) {
+        return starting.stream()
+                .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
+                .toList();
+    }
+
+    private static void plan(Round round, List<Demand> leaving, List<VmRecord> starting, Solution spread) {
+        List<Host> hosts = round.hosts();
         if (spread.left().isEmpty()) {
             // Those that start meanwhile must not take the place of a VM that waits for its dependencies.
             Set<VmId> placed = placed(spread);
@@ -73,15 +122,10 @@ public final class JointPlan {
                     .forEach(each -> reserve(round, each));
             return;
         }
-        List<VmRecord> ready = starting.stream()
-                .filter(vm -> Starts.isFree(round, vm) && !RuleRepair.movesGroupOf(round, vm.id()))
-                .toList();
+        List<VmRecord> ready = ready(round, starting);
         List<Host> settled = settled(round, hosts);
         Solution plan = RoomMaking.plan(round, settled, with(round, hosts, leaving, ready));
-        Set<VmId> placed = placed(plan);
-        List<VmRecord> able = ready.stream()
-                .filter(vm -> arePlacedBefore(round, vm.spec(), placed))
-                .toList();
+        List<VmRecord> able = able(round, ready, plan);
         List<Demand> demands = with(round, hosts, leaving, able);
         if (able.size() < ready.size()) {
             plan = RoomMaking.plan(round, settled, demands);
@@ -91,6 +135,13 @@ public final class JointPlan {
         }
         carryOut(round, plan);
         Preemptions.holdRoom(round, plan);
+    }
+
+    private static List<VmRecord> able(Round round, List<VmRecord> ready, Solution plan) {
+        Set<VmId> placed = placed(plan);
+        return ready.stream()
+                .filter(vm -> arePlacedBefore(round, vm.spec(), placed))
+                .toList();
     }
 
     private static Set<VmId> placed(Solution plan) {

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Party;
@@ -41,7 +42,7 @@ public final class Destinations {
 
     /**
      * Chooses where to start a VM with no owner: with its group if that is running, otherwise where the whole group
-     * fits, otherwise where the VM alone fits. Nodes where it recently failed are a last resort.
+     * fits, otherwise where the VM alone fits. Nodes where it recently failed are a last resort, after those with a stale registration of it.
      *
      * @param barred nodes to exclude
      * @param wanted the only acceptable node; empty for any
@@ -49,11 +50,16 @@ public final class Destinations {
     public static Choice toStart(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> wanted) {
         Set<NodeId> failed = new HashSet<>(barred);
         Set<NodeId> last = new HashSet<>(barred);
+        Set<NodeId> doubtful = new HashSet<>();
         for (VmRecord member : group(round, vm)) {
             failed.addAll(FailureHistory.nodes(member, round.view()));
             FailureHistory.last(member, round.view()).ifPresent(last::add);
+            if (!StaleRegistrations.isOwned(member)) {
+                doubtful.addAll(StaleRegistrations.nodes(round.view(), member));
+            }
         }
-        for (Set<NodeId> avoided : List.of(failed, last)) {
+        doubtful.addAll(failed);
+        for (Set<NodeId> avoided : List.of(doubtful, failed, last)) {
             if (!avoided.equals(barred) && start(round, vm, avoided, wanted) instanceof Choice.Chosen chosen) {
                 return chosen;
             }
@@ -224,13 +230,11 @@ public final class Destinations {
     }
 
     /**
-     * Returns the nodes that permanently refused any member of a VM's group during this operation, or that are sure to.
+     * Returns the nodes that permanently refused any member of a VM's group during this operation.
      */
     public static Set<NodeId> refusedBy(Round round, Operation operation, OperationStep step) {
         Set<NodeId> refused = new HashSet<>(step.refusedBy());
-        round.view().nodes().values().stream()
-                .filter(node -> hasStaleRegistration(node, step))
-                .forEach(node -> refused.add(node.id()));
+
         if (round.affinity().isGrouped(step.vm())) {
             SortedSet<VmId> group = round.affinity().group(step.vm());
             operation.steps().stream()
@@ -238,12 +242,5 @@ public final class Destinations {
                     .forEach(other -> refused.addAll(other.refusedBy()));
         }
         return refused;
-    }
-
-    /** A Hyper-V host that returns after a failover still has its former VMs registered, and cannot receive them. */
-    private static boolean hasStaleRegistration(NodeView node, OperationStep step) {
-        return node.report().filter(said -> said.abilities().hasRegistrations()).isPresent()
-                && step.kind() == MoveKind.LIVE
-                && node.guest(step.vm()).filter(guest -> !guest.isInMemory()).isPresent();
     }
 }

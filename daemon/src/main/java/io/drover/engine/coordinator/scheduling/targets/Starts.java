@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
 import io.drover.model.Cause;
@@ -219,10 +220,15 @@ public final class Starts {
 
     private static Choice place(Round round, VmRecord vm, Set<NodeId> barred, Optional<NodeId> intended) {
         Choice choice = Destinations.toStart(round, vm, barred, intended);
+        if (intended.isEmpty() || choice instanceof Choice.Chosen) {
+            return choice;
+        }
         // Starting elsewhere is better than not starting, even if an operator chose that node.
-        return intended.isPresent() && choice instanceof Choice.Nowhere
-                ? Destinations.toStart(round, vm, barred, Optional.empty())
-                : choice;
+        Set<NodeId> avoided = new HashSet<>(barred);
+        if (MovePlanner.isRoomComing(round, vm.id())) {
+            avoided.addAll(StaleRegistrations.nodes(round.view(), vm));
+        }
+        return Destinations.toStart(round, vm, avoided, Optional.empty());
     }
 
     static void assign(Round round, VmRecord vm, Choice.Chosen chosen) {
