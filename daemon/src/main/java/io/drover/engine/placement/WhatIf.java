@@ -98,7 +98,7 @@ public final class WhatIf {
         Map<VmId, Prospect> prospects = new HashMap<>();
         Map<Priority, Optional<VmSpec>> rivals = new EnumMap<>(Priority.class);
         plan.placed().forEach(placed -> {
-            Optional<VmSpec> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, own))
+            Optional<VmSpec> rival = rivals.computeIfAbsent(placed.demand().priority(), own -> rival(plan, fuller, own))
                     .or(() -> successor(placed.demand(), plan, fuller));
             Prospect prospect = new Prospect(new Choice.Chosen(placed.target(), ""), false, rival);
             placed.demand().party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
@@ -116,10 +116,12 @@ public final class WhatIf {
         return prospects;
     }
 
-    private Optional<VmSpec> rival(Solution plan, Priority own) {
+    private Optional<VmSpec> rival(Solution plan, Solution fuller, Priority own) {
         return plan.left().stream()
                 .filter(demand -> demand.priority().compareTo(own) < 0)
-                .filter(demand -> demand.memory() <= roomFor(demand, plan) && !isBarred(demand, plan.hosts()))
+                .filter(demand -> demand.memory() <= roomFor(demand, plan))
+                .filter(demand ->
+                        !isBarred(demand, plan.hosts()) || !fuller.left().contains(demand))
                 .map(Demand::first)
                 .findFirst();
     }
@@ -217,7 +219,22 @@ public final class WhatIf {
                     .flatMap(host -> remains(host).stream())
                     .forEach(rest::add);
         }
-        return planner.apply(rest, Demand.of(vms, rest, affinity));
+        return planner.apply(rest, demands(vms, rest));
+    }
+
+    /** A group fails over without a member that cannot leave its host. */
+    private List<Demand> demands(List<VmSpec> vms, List<Host> rest) {
+        List<Demand> demands = new ArrayList<>();
+        List<VmSpec> free = new ArrayList<>();
+        for (VmSpec vm : vms) {
+            if (vm.traits().pin().isPresent()) {
+                demands.add(new Demand(Party.of(vm), Set.of(), Set.of()));
+            } else {
+                free.add(vm);
+            }
+        }
+        demands.addAll(Demand.of(free, rest, affinity));
+        return demands;
     }
 
     /** A VM that stays with its lost host still keeps others out of that rack or site. */

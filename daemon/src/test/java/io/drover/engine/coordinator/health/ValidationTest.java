@@ -6,6 +6,9 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.ObstacleKind;
+import io.drover.model.Phase;
 import io.drover.model.VmId;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,5 +62,20 @@ class ValidationTest extends HealthFixture {
 
         assertThat(Validation.of(small.view()).failovers().get(new VmId("a")).why())
                 .isEqualTo("no quorum would be left without hv1");
+    }
+
+    @Test
+    void aVmIsNotSafeIfTwoOthersWouldFitInItsPlace() {
+        ClusterModel full = ClusterModel.of(3).host("hv2", 9).host("hv3", 8);
+        full.running("aside", "hv3", 3).running(Specs.onlyOn(Specs.of("large", 8), "hv1", "hv2"), "hv1");
+        full.running(Specs.onlyOn(Specs.of("one", 6), "hv1", "hv2"), "hv1");
+        full.running(Specs.onlyOn(Specs.of("two", 6), "hv1", "hv3"), "hv1").ticks(2);
+
+        assertThat(Validation.of(full.view()).failovers().get(new VmId("large")).obstacle())
+                .map(Obstacle::kind)
+                .contains(ObstacleKind.ROOM_CONTESTED);
+
+        full.host("hv1").powerOff();
+        assertThat(full.ticks(30).vm("large").phase()).isInstanceOf(Phase.Stopped.class);
     }
 }

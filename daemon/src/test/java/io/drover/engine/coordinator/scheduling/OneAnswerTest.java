@@ -51,6 +51,9 @@ import org.junit.jupiter.api.Test;
  */
 class OneAnswerTest extends AffinityRulesFixture {
     private static final int CLUSTERS = Integer.getInteger("clusters", 80);
+    /** Seeds beyond the usual ones that have shown a fault. */
+    private static final long[] ONCE_FAILED = {777};
+
     private static final Need AMD = new Need(Need.Kind.PROCESSOR, List.of("AMD"));
 
     private final Set<ObstacleKind> met = EnumSet.noneOf(ObstacleKind.class);
@@ -186,13 +189,16 @@ class OneAnswerTest extends AffinityRulesFixture {
     /** Checks one host of each cluster. The answers must include the given obstacles, and often be yes. */
     private void forAll(BiConsumer<ClusterModel, NodeId> property, ObstacleKind... expected) {
         Long only = Long.getLong("seed");
-        (only == null ? LongStream.rangeClosed(1, CLUSTERS) : LongStream.of(only)).forEach(seed -> {
-            try {
-                property.accept(cluster(new SplittableRandom(seed)), new NodeId("hv1"));
-            } catch (AssertionError | RuntimeException e) {
-                throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
-            }
-        });
+        (only == null
+                        ? LongStream.concat(LongStream.rangeClosed(1, CLUSTERS), LongStream.of(ONCE_FAILED))
+                        : LongStream.of(only))
+                .forEach(seed -> {
+                    try {
+                        property.accept(cluster(new SplittableRandom(seed)), new NodeId("hv1"));
+                    } catch (AssertionError | RuntimeException e) {
+                        throw new AssertionError("seed " + seed + ": " + e.getMessage(), e);
+                    }
+                });
         if (only == null) {
             assertThat(met).contains(expected);
             assertThat(possible).isGreaterThan(CLUSTERS / 10);
