@@ -2,9 +2,12 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
+import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.Operation;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
@@ -38,9 +41,28 @@ final class SpareRoomIsKept extends Invariant {
         }
     }
 
-    private static boolean isOptional(Operation operation) {
+    /** With nothing else under way and no rules, only a VM that waits for room can force a move. */
+    private boolean isOptional(Operation operation) {
+        List<VmRecord> vms = cluster.world().ensemble().truth(RecordKind.VMS);
         return operation.isBalance()
-                || (operation.isForPlacement() && operation.reason().startsWith("it prefers"));
+                || (operation.isForPlacement()
+                        && vms.stream().noneMatch(SpareRoomIsKept::waitsForRoom)
+                        && vms.stream().anyMatch(vm -> goesToPreferredOwner(vm, operation)));
+    }
+
+    private static boolean waitsForRoom(VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped
+                && vm.desired() == DesiredState.RUNNING
+                && !vm.failed()
+                && vm.spec().failsOver();
+    }
+
+    private static boolean goesToPreferredOwner(VmRecord vm, Operation operation) {
+        return operation.step(vm.id()).isPresent()
+                && operation
+                        .target()
+                        .filter(vm.spec().preferredOwners()::contains)
+                        .isPresent();
     }
 
     /** Whether room is to be kept, all hosts are in service, and nothing else is under way. */

@@ -102,9 +102,7 @@ public final class WindowsDrains {
 
     /** Roles return after Drover's own VMs, which would otherwise find the host's migration slots taken. */
     private static boolean isMoving(Operation resume) {
-        return resume.steps().stream()
-                .anyMatch(step -> step.state() == StepState.RUNNING
-                        || (step.state() == StepState.WAITING && step.message().isEmpty()));
+        return resume.steps().stream().anyMatch(step -> step.state() == StepState.RUNNING);
     }
 
     /**
