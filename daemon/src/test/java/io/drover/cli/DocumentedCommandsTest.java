@@ -104,8 +104,8 @@ class DocumentedCommandsTest {
             return Optional.empty();
         }
         try {
-            CommandTree.whole(new Drover(Surroundings.ofProcess()))
-                    .parseArgs(words.subList(1, words.size()).toArray(String[]::new));
+            String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
+            CommandTree.of(new Drover(Surroundings.ofProcess()), arguments).parseArgs(arguments);
             return Optional.empty();
         } catch (ParameterException e) {
             return Optional.of(String.valueOf(e.getMessage()));

@@ -112,6 +112,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void upStartsAClusterThatCommandsFindAndDownLeavesNothingBehind() throws IOException {
         Run.Result up = up("--vms", "3", "-o", "json");
         assertThat(up.exit()).as(up.err()).isZero();
@@ -139,6 +140,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void downEndsTheServersOfAgentsThatWereKilledAndKeepsTheFolderIfAsked() throws Exception {
         assertThat(up().exit()).isZero();
         List<ProcessHandle> agents = processes();
@@ -160,6 +162,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void aClusterThatDoesNotComeUpIsStopped() {
         Run.Result up = up("--nodes", "3", "--start-timeout", "2s");
         assertThat(up.exit()).isEqualTo(1);
@@ -172,6 +175,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     @DisabledOnOs(value = OS.WINDOWS, disabledReason = "a process cannot be sent Ctrl-C there by another")
     void anInterruptedStartStopsItsProcesses() throws Exception {
         Process process = new ProcessBuilder(
@@ -202,6 +206,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void anAgentThatEndsByItselfIsNamedWithTheEndOfItsLog() throws IOException {
         Files.writeString(services(), "io.drover.cli.NoSuchServices\n");
         Run.Result up = up();
@@ -215,6 +220,7 @@ class LocalCommandTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void theConfigurationOfEachAgentIsWhatTheAgentReads() throws IOException {
         assertThat(up("--vms", "1").exit()).isZero();
         Path directory = home.resolve(".drover/local");

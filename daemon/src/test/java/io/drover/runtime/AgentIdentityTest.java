@@ -30,6 +30,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Whole agents, as witnesses: they need no hypervisor. */
 @Tag("integration")
+@Tag("extended")
 @ExtendWith(SharedEnsemble.class)
 class AgentIdentityTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);

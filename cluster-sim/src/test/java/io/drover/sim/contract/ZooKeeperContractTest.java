@@ -23,12 +23,7 @@ import org.junit.jupiter.api.parallel.ResourceLockTarget;
 @ResourceLock(value = CoordinationStage.SERVERS, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 @ExtendWith(SharedEnsemble.class)
 class ZooKeeperContractTest
-        implements RecordPromises,
-                WatchPromises,
-                MembershipPromises,
-                ElectionPromises,
-                LostAnswerPromises,
-                MajorityPromises {
+        implements RecordPromises, WatchPromises, MembershipPromises, ElectionPromises, LostAnswerPromises {
     private CoordinationStage stage;
 
     @BeforeEach

@@ -15,6 +15,7 @@ import java.util.OptionalInt;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -93,6 +94,7 @@ class FuzzTest {
     }
 
     @Test
+    @Tag("search")
     void aShrunkHistoryBreaksTheSamePromiseFromItsFile() {
         DefectHunt hunt = new DefectHunt(Defect.SUSPECTED_IS_FENCED, OptionalInt.of(3), Optional.empty());
         Fuzz.Outcome found = hunt.search(1, 100).found().orElseThrow();

@@ -9,6 +9,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /** The numbers decide, whatever the language of the host: both run beside each other, each on hosts of its own. */
 @Order(2)
 @Tag("integration")
+@Tag("extended")
 class HostNumbersTest {
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
@@ -20,7 +21,6 @@ class HostNumbersTest {
 
     @Nested
     @Execution(ExecutionMode.CONCURRENT)
-    @Tag("extended")
     class InJapanese extends HostNumbersContract {
         InJapanese() {
             super("ja-JP");

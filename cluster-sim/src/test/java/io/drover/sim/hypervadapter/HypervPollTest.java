@@ -17,6 +17,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.Vitals;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
+import io.drover.sim.hyperv.EmulatedHostsSettingsBuilder;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -38,6 +39,7 @@ class HypervPollTest {
     private static final int MANY = 300;
     private static final long MEMORY = 1024L << 20;
     private static final int HEARTBEAT_OK = 2;
+    private static final Duration BOOT = Duration.ofSeconds(5);
 
     @TempDir
     Path folder;
@@ -52,11 +54,14 @@ class HypervPollTest {
     }
 
     private EmulatedHosts hosts(int vms) throws IOException {
-        EmulatedHosts hosts = EmulatedHosts.start(EmulatedHostsSettings.usual(folder.resolve("hosts-of-" + vms))
+        EmulatedHostsSettings settings = EmulatedHostsSettings.usual(folder.resolve("hosts-of-" + vms))
                 .of(1, vms)
-                .manual());
+                .manual();
+        // With each tick, every guest writes to a file.
+        EmulatedHosts hosts = EmulatedHosts.start(
+                EmulatedHostsSettingsBuilder.builder(settings).tickEvery(BOOT).build());
         running = Optional.of(hosts);
-        hosts.advance(Duration.ofSeconds(5));
+        hosts.advance(BOOT);
         return hosts;
     }
 
@@ -107,6 +112,7 @@ class HypervPollTest {
     }
 
     @Test
+    @Tag("extended")
     void aThousandVmsAreOneListing() throws Exception {
         WatchedSession session = session(hosts(1000));
         HypervHypervisor host = host(session);

@@ -185,6 +185,7 @@ class SurveyTest extends EstateFixture {
     }
 
     @Test
+    @Tag("extended")
     void aThousandVmsTakeAsManyQueriesAsTen() throws IOException {
         assertThat(askedOfAHostWith(1000)).isEqualTo(askedOfAHostWith(10)).isLessThan(20);
     }

@@ -56,6 +56,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
 class LinuxGuestLabTest {
     private static final boolean IS_LONG = Boolean.getBoolean("drover.endurance");
+    /** Each has ten moves and one crash. */
+    private static final int ROUNDS = Integer.getInteger("drover.endurance.rounds", 20);
+
     private static final Duration TIMEOUT = Duration.ofMinutes(3);
 
     /** Slow enough to disturb the copy of the disk, which has about 45 MiB of data. */
@@ -103,7 +106,7 @@ class LinuxGuestLabTest {
     void movesBreakNoConnectionAndLoseNoWrite() throws Exception {
         int broken = client.tally().connectionsBroken();
         MachineSpec machine = lab.awaitRunning().getSpec().getMachine();
-        for (int move = 1; move <= (IS_LONG ? 200 : 4); move++) {
+        for (int move = 1; move <= (IS_LONG ? 10 * ROUNDS : 4); move++) {
             boolean takesDisk = move % (IS_LONG ? 10 : 2) == 0;
             lab.move(lab.after(lab.awaitRunning().getNode()), takesDisk ? Optional.of(newFolder()) : Optional.empty());
             awaitAnswer();
@@ -117,7 +120,7 @@ class LinuxGuestLabTest {
 
     @Test
     void crashesLoseNoWrite() throws Exception {
-        for (int crash = 0; crash < (IS_LONG ? 20 : 1); crash++) {
+        for (int crash = 0; crash < (IS_LONG ? ROUNDS : 1); crash++) {
             crash(lab.awaitRunning().getNode());
             assertGuestIsClean();
         }

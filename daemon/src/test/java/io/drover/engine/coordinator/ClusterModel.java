@@ -319,6 +319,13 @@ public final class ClusterModel {
         return this;
     }
 
+    /** Skips a time in which leases are renewed and nothing else happens. */
+    public ClusterModel skip(Duration time) {
+        now = now.plus(time);
+        hosts.values().forEach(host -> host.lease().renew());
+        return this;
+    }
+
     /** Time passes until something is so; fails if it is not so in time. */
     public ClusterModel until(BooleanSupplier condition, Duration limit) {
         Instant end = now.plus(limit);

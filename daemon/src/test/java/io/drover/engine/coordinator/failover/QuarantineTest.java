@@ -61,7 +61,9 @@ class QuarantineTest {
     void itEndsByTimeAndTheLossesCountNoMore() {
         ClusterModel cluster = ClusterModel.of(4).ticks(1);
         leave(cluster, "hv4", 3);
-        cluster.until(() -> state(cluster, "hv4") == NodeState.UP, Duration.ofHours(3));
+        cluster.skip(Duration.ofMinutes(115)).ticks(5);
+        assertThat(state(cluster, "hv4")).isEqualTo(NodeState.QUARANTINED);
+        cluster.until(() -> state(cluster, "hv4") == NodeState.UP, Duration.ofHours(1));
         assertThat(cluster.node("hv4").departures()).isEmpty();
         assertThat(cluster.told()).contains("hv4 is out of quarantine: its time is over");
     }

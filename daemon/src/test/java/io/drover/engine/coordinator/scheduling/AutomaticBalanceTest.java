@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A week of changing load: office VMs run by day, batch VMs by night, and others come and go at random. */
@@ -75,6 +76,7 @@ class AutomaticBalanceTest extends AffinityRulesFixture {
     }
 
     @Test
+    @Tag("search")
     void theClusterSettlesOnALayoutThatSuitsDayAndNight() {
         Week left = week(BalanceMode.MANUAL);
         Week balanced = week(BalanceMode.AUTOMATIC);

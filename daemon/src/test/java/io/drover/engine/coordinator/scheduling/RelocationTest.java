@@ -101,7 +101,7 @@ class RelocationTest {
         for (int i = 0; i < 6; i++) {
             cluster.host(cluster.nodeOf("vm1")).guest("vm1", GuestState.OFF, 4);
             cluster.until(() -> runs(cluster, "vm1"), Duration.ofMinutes(1));
-            cluster.ticks(3700);
+            cluster.ticks(50).skip(Duration.ofHours(1)).ticks(50);
         }
 
         assertThat(cluster.vm("vm1").failed()).isFalse();

@@ -48,6 +48,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Disks move under a guest that writes its count to them. */
 @Tag("integration")
+@Tag("extended")
 class QemuDiskMoveTest {
     private static final int SIZE = 16 << 20;
     private static final long SLOW = 1 << 20;
