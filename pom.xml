@@ -42,6 +42,8 @@
     <test.tags>any()|none()</test.tags>
     <!-- Off, so that a build with checks compiles everything again, also after a build without them. -->
     <proto.reuse>false</proto.reuse>
+    <!-- The files that Error Prone and NullAway leave out, as a regular expression without spaces. -->
+    <errorprone.excluded>.*/generated-(test-)?sources/.*</errorprone.excluded>
     <archive.skip>false</archive.skip>
   </properties>
 
@@ -217,7 +219,7 @@
               <!-- Strings are joined by plain code, not by code that each process makes anew when it first needs it. -->
               <arg>-XDstringConcat=inline</arg>
               <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-sources/.* -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
+              <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
               <arg>-AaddConcreteSettersForOptional=ENABLED</arg>
             </compilerArgs>
             <annotationProcessorPaths>
@@ -245,9 +247,10 @@
                 <compilerArgs>
                   <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
                   <arg>-XDcompilePolicy=simple</arg>
+                  <arg>-XDstringConcat=inline</arg>
                   <arg>--should-stop=ifError=FLOW</arg>
                   <!-- A test may hand a null to see it refused. -->
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:.*/generated-test-sources/.* -Xep:NullAway:OFF</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -265,15 +268,14 @@
               <junit.jupiter.execution.timeout.default>${test.limit}</junit.jupiter.execution.timeout.default>
               <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
               <!-- Classes run beside each other, since most of them mostly wait; the tests of one class run one after the
-                   other unless it says otherwise. Those that take longest carry a number and begin first, so that none
-                   of them runs on alone at the end. -->
+                   other unless it says otherwise. -->
               <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
               <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
               <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
               <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
               <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.parallelism}</junit.jupiter.execution.parallel.config.fixed.parallelism>
               <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.parallelism}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-              <junit.jupiter.testclass.order.default>org.junit.jupiter.api.ClassOrderer$OrderAnnotation</junit.jupiter.testclass.order.default>
+              <junit.jupiter.testclass.order.default>io.drover.LongestFirst</junit.jupiter.testclass.order.default>
             </systemPropertyVariables>
           </configuration>
         </plugin>

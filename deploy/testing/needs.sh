@@ -87,11 +87,15 @@ needs_of_classes() { # CLASS,...
 }
 
 needs_of() { # PART
+    has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | search | seeds | reproducible) ;;
-        usual) needs_qemu ;;
-        extended) needs_peers ;;
+        fast | search | defects | mistakes | seeds | reproducible) ;;
+        usual | upgrade-*) needs_qemu ;;
+        extended)
+            needs_qemu
+            needs_peers
+            ;;
         page)
             needs_qemu
             needs_node
@@ -134,10 +138,6 @@ needs_of() { # PART
             needs go-md2man go-md2man
             needs mmdebstrap mmdebstrap
             needs systemd-nspawn systemd-container
-            ;;
-        upgrade-*)
-            find_commit "${1#upgrade-}" >/dev/null || die "$1 needs the history of the repository"
-            needs_qemu
             ;;
         *) needs_of_classes "$1" ;;
     esac
