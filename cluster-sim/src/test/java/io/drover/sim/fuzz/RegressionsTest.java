@@ -12,12 +12,14 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Each history that once showed a fault passes today, and fails again when its fix is taken out. */
+@Order(5)
 class RegressionsTest {
     private static final Path FOLDER = Path.of("src/test/resources/scenarios/regressions");
 
