@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.AbilityReport;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestWait;
 import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseReport;
@@ -38,6 +39,10 @@ import java.util.TreeSet;
 
 /** Converts agent reports to and from messages. */
 public final class ReportCodec {
+    // Releases up to 0.3.0 go by these words.
+    private static final String OLDER_DEPENDENCIES = "the VMs that it starts after";
+    private static final String OLDER_UNCHECKED = "not checked yet";
+
     private ReportCodec() {}
 
     static ReportResponse.Builder toProto(NodeOrders orders) {
@@ -128,9 +133,15 @@ public final class ReportCodec {
         report.lease().terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
         message.addAllBrokenPaths(PolicyCodec.toProto(report.lease().brokenPaths()));
         report.lease().renewals().forEach(renewal -> message.addRenewals(toProto(renewal)));
-        report.health().probes().forEach(probe -> message.addProbes(toProto(probe)));
+        report.health().probes().forEach(probe -> add(probe, message));
         report.guests().forEach(guest -> message.addGuests(toProto(guest)));
         return message.build();
+    }
+
+    private static void add(ProbeStatus probe, ReportRequest.Builder message) {
+        String evidence = probe.isChecked() ? probe.evidence() : OLDER_UNCHECKED;
+        message.addProbes(toProto(probe).toBuilder().setEvidence(evidence))
+                .putProbesChecked(probe.name(), probe.isChecked());
     }
 
     private static io.drover.proto.v1.RenewalSeen toProto(RenewalSeen renewal) {
@@ -151,6 +162,7 @@ public final class ReportCodec {
     }
 
     private static io.drover.proto.v1.GuestReport toProto(GuestReport guest) {
+        boolean isForDependencies = guest.awaited().kind() == GuestWait.Kind.DEPENDENCIES;
         io.drover.proto.v1.GuestReport.Builder message = io.drover.proto.v1.GuestReport.newBuilder()
                 .setVm(guest.vm().value())
                 .setState(Enums.GUEST_STATE.toProto(guest.state()))
@@ -158,7 +170,8 @@ public final class ReportCodec {
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
-                .setWaitsFor(guest.waitsFor())
+                .setWaitsFor(isForDependencies ? OLDER_DEPENDENCIES : guest.waitsFor())
+                .setWaitsForDependencies(isForDependencies)
                 .setWarmingUp(guest.isWarmingUp())
                 .setVitals(Enums.VITALS.toProto(guest.vitals()));
         guest.move().ifPresent(move -> message.setMove(VmCodec.toProto(move)));
@@ -219,7 +232,7 @@ public final class ReportCodec {
                         message.getRemembersOtherRecords()),
                 new HealthReport(
                         message.getProbesList().stream()
-                                .map(ReportCodec::fromProto)
+                                .map(probe -> fromProto(probe, message))
                                 .toList(),
                         message.getClosedForList(),
                         message.getLeaving(),
@@ -254,6 +267,9 @@ public final class ReportCodec {
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {
         Optional<MoveProgress> move =
                 message.hasMove() ? Optional.of(VmCodec.fromProto(message.getMove())) : Optional.empty();
+        boolean isForDependencies = message.hasWaitsForDependencies()
+                ? message.getWaitsForDependencies()
+                : message.getWaitsFor().equals(OLDER_DEPENDENCIES);
         return new GuestReport(
                 new VmId(message.getVm()),
                 Enums.GUEST_STATE.fromProto(message.getState()),
@@ -262,17 +278,20 @@ public final class ReportCodec {
                 move,
                 !message.hasListed() || message.getListed(),
                 !message.hasExpected() || message.getExpected(),
-                message.getWaitsFor(),
+                isForDependencies ? GuestWait.DEPENDENCIES : GuestWait.onHost(message.getWaitsFor()),
                 message.getWarmingUp(),
                 Enums.VITALS.find(message.getVitals()).orElse(Vitals.UNKNOWN));
     }
 
-    private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message) {
+    private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message, ReportRequest report) {
+        boolean isChecked = report.getProbesCheckedOrDefault(
+                message.getName(), !message.getEvidence().equals(OLDER_UNCHECKED));
+        ProbeStatus.Finding unlessLasting = isChecked ? ProbeStatus.Finding.TRANSIENT : ProbeStatus.Finding.UNCHECKED;
         return new ProbeStatus(
                 message.getName(),
                 Enums.HEALTH_LEVEL.fromProto(message.getLevel()),
                 message.getEvidence(),
                 Times.fromProto(message.getSince()),
-                message.getLasting());
+                message.getLasting() ? ProbeStatus.Finding.LASTING : unlessLasting);
     }
 }

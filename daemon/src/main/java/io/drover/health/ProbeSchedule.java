@@ -57,7 +57,8 @@ final class ProbeSchedule {
         boolean isLasting = found.level().compareTo(HealthLevel.CRITICAL) >= 0
                 && config.check() instanceof ProbeConfig.Check.Host host
                 && host.aspect().isOfHardware();
-        ProbeStatus status = new ProbeStatus(found.name(), found.level(), found.evidence(), found.since(), isLasting);
+        ProbeStatus status =
+                isLasting ? new ProbeStatus(found.name(), found.level(), found.evidence(), found.since(), true) : found;
         return config.acts() ? status : status.atMostWarning();
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  *     agent too old to report this lists a guest as soon as it reads its record
  * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
  *     enough to write one
- * @param waitsFor what has to end before it can be started or moved, such as "a backup"; empty if nothing
+ * @param awaited what has to end before it can be started or moved
  * @param isWarmingUp whether the node has started it, and its {@code readyAfter} or {@code readyWhen} is still to come
  * @param vitals whether it does its work
  */
@@ -26,20 +26,22 @@ public record GuestReport(
         Optional<MoveProgress> move,
         boolean isListed,
         boolean isExpected,
-        String waitsFor,
+        GuestWait awaited,
         boolean isWarmingUp,
         Vitals vitals) {
-    /** What a guest {@link #waitsFor} until the coordinator says that the VMs in its {@code startAfter} are ready. */
-    public static final String DEPENDENCIES = "the VMs that it starts after";
 
     public GuestReport {
         message = Printable.line(message);
-        waitsFor = Printable.line(waitsFor);
     }
 
     /** Creates a report for a guest covered by the node's lease. */
     public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
-        this(vm, state, memory, message, move, true, true, "", false, Vitals.UNKNOWN);
+        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, Vitals.UNKNOWN);
+    }
+
+    /** Says what it waits for, to people; empty if nothing. */
+    public String waitsFor() {
+        return awaited.text();
     }
 
     /** Whether the guest takes memory on its node. */

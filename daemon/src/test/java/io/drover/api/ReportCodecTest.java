@@ -3,12 +3,21 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.AbilityReport;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.GuestWait;
+import io.drover.model.HealthLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.ProbeStatus;
 import io.drover.model.UsualReport;
+import io.drover.model.Vitals;
+import io.drover.model.VmId;
 import io.drover.proto.v1.ReportRequest;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class ReportCodecTest {
@@ -32,6 +41,38 @@ class ReportCodecTest {
 
             assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
         }
+    }
+
+    private static NodeReport with(GuestWait wait, String evidence, ProbeStatus.Finding finding) {
+        GuestReport guest = new GuestReport(
+                new VmId("db"), GuestState.OFF, 0, "", Optional.empty(), true, true, wait, false, Vitals.UNKNOWN);
+        ProbeStatus probe = new ProbeStatus("raid", HealthLevel.HEALTHY, evidence, Instant.EPOCH, finding);
+        return UsualReport.of(NODE, 1)
+                .guests(List.of(guest))
+                .health(UsualReport.HEALTH.withProbes(List.of(probe)))
+                .build();
+    }
+
+    @Test
+    void theWordsOfACurrentAgentDecideNothing() {
+        NodeReport report = with(
+                GuestWait.onHost("the VMs that it starts after"), "not checked yet", ProbeStatus.Finding.TRANSIENT);
+
+        assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
+    }
+
+    @Test
+    void olderReleasesGetTheirWordsAndAreUnderstoodByThem() {
+        NodeReport reworded =
+                with(new GuestWait(GuestWait.Kind.DEPENDENCIES, "others"), "no result", ProbeStatus.Finding.UNCHECKED);
+        ReportRequest.Builder message = ReportCodec.toProto(reworded).toBuilder();
+        assertThat(message.getGuests(0).getWaitsFor()).isEqualTo("the VMs that it starts after");
+        assertThat(message.getProbes(0).getEvidence()).isEqualTo("not checked yet");
+
+        NodeReport expected = with(GuestWait.DEPENDENCIES, "not checked yet", ProbeStatus.Finding.UNCHECKED);
+        assertThat(read(message)).isEqualTo(expected);
+        message.clearProbesChecked().getGuestsBuilder(0).clearWaitsForDependencies();
+        assertThat(read(message)).isEqualTo(expected);
     }
 
     @Test

@@ -44,8 +44,10 @@ class ProbesTest {
         try (Probes probes = probes(() -> {}, probe("hv", HYPERVISOR), probe("mem", MEMORY))) {
             assertThat(probes.statuses())
                     .containsExactly(
-                            new ProbeStatus("hv", HealthLevel.HEALTHY, "not checked yet", NOW),
-                            new ProbeStatus("mem", HealthLevel.HEALTHY, "not checked yet", NOW));
+                            new ProbeStatus(
+                                    "hv", HealthLevel.HEALTHY, "not checked yet", NOW, ProbeStatus.Finding.UNCHECKED),
+                            new ProbeStatus(
+                                    "mem", HealthLevel.HEALTHY, "not checked yet", NOW, ProbeStatus.Finding.UNCHECKED));
         }
     }
 
@@ -168,7 +170,8 @@ class ProbesTest {
             probes.start();
             await().atMost(TIMEOUT)
                     .untilAsserted(() -> assertThat(status(probes, "hardware"))
-                            .isEqualTo(new ProbeStatus("hardware", HealthLevel.WARNING, "DIMM 2", NOW, true)));
+                            .isEqualTo(new ProbeStatus(
+                                    "hardware", HealthLevel.WARNING, "DIMM 2", NOW, ProbeStatus.Finding.LASTING)));
         }
     }
 

@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.GuestWait;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
 import io.drover.model.LocalFolder;
@@ -423,12 +424,12 @@ public final class NodeCore {
 
     /** Returns the VMs that have no guest here, because they wait for their files or their dependencies. */
     public List<VmId> awaiting() {
-        return names(vm -> vm.guest() == null && !vm.waitsFor().isEmpty());
+        return names(vm -> vm.guest() == null && vm.waitsFor().isWaiting());
     }
 
-    /** Returns what has to end before a VM can be started or moved, or an empty string. */
-    public String waitsFor(VmId vm) {
-        return known(vm).map(TrackedVm::waitsFor).orElse("");
+    /** Returns what has to end before a VM can be started or moved. */
+    public GuestWait waitsFor(VmId vm) {
+        return known(vm).map(TrackedVm::waitsFor).orElse(GuestWait.NONE);
     }
 
     /** Returns whether this node has started a VM whose {@code readyAfter} or {@code readyWhen} is still to come. */

@@ -98,7 +98,7 @@ final class OutsideActs {
                     ? store(record.stopped(core.self), "is not started, because it is only watched")
                     : Optional.empty();
         }
-        boolean isBusy = vm.isOff() && !vm.waitsFor().isEmpty();
+        boolean isBusy = vm.isOff() && vm.waitsFor().isWaiting();
         return record.spec().isWatched() || record.has(Kind.TAKEN_AWAY) || isBusy ? LEAVE_ALONE : Optional.empty();
     }
 

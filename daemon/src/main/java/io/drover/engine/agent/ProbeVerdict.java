@@ -82,7 +82,8 @@ public final class ProbeVerdict {
 
     /** Returns the verdict for a probe that has not been checked yet. */
     public static ProbeVerdict unchecked(String probe, Rule rule, Instant at) {
-        ProbeStatus status = new ProbeStatus(probe, HealthLevel.HEALTHY, ProbeStatus.UNCHECKED, at);
+        ProbeStatus status =
+                new ProbeStatus(probe, HealthLevel.HEALTHY, "not checked yet", at, ProbeStatus.Finding.UNCHECKED);
         return new ProbeVerdict(rule, status, List.of(), Optional.empty());
     }
 

@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.GuestWait;
 import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -135,15 +135,15 @@ final class TrackedVm {
         return handOver.state() == HandOverProgress.State.REPEATED && (is(GuestState.OFF) || is(GuestState.SAVED));
     }
 
-    /** Returns what has to end before the guest can be started or moved, or an empty string. */
-    String waitsFor() {
+    /** Returns what has to end before the guest can be started or moved. */
+    GuestWait waitsFor() {
         if (storage.isWaiting() && known.isAssigned() && !is(GuestState.RUNNING)) {
-            return storage.awaited();
+            return GuestWait.onHost(storage.awaited());
         }
         if (gate.isAsking()) {
-            return GuestReport.DEPENDENCIES;
+            return GuestWait.DEPENDENCIES;
         }
-        return guest() == null ? "" : guest().busyWith();
+        return guest() == null ? GuestWait.NONE : GuestWait.onHost(guest().busyWith());
     }
 
     LocalGuest local() {

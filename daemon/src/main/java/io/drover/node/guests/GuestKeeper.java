@@ -9,6 +9,7 @@ import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
 import io.drover.model.GuestStatus;
+import io.drover.model.GuestWait;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseState;
 import io.drover.model.LocalFolder;
@@ -283,7 +284,7 @@ public final class GuestKeeper {
     }
 
     /** See {@link NodeCore#waitsFor}. */
-    public String waitsFor(VmId vm) {
+    public GuestWait waitsFor(VmId vm) {
         return core.waitsFor(vm);
     }
 

@@ -54,7 +54,8 @@ class ProbeVerdictTest {
     @Test
     void uncheckedProbeIsHealthySinceItsStart() {
         assertThat(verdict(1, 1, 0).status())
-                .isEqualTo(new ProbeStatus("raid", HealthLevel.HEALTHY, "not checked yet", START));
+                .isEqualTo(new ProbeStatus(
+                        "raid", HealthLevel.HEALTHY, "not checked yet", START, ProbeStatus.Finding.UNCHECKED));
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.GuestWait;
 import io.drover.model.HealthLevel;
 import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
@@ -358,7 +359,7 @@ public final class FakeHost {
                         Optional.empty(),
                         !unlisted.contains(guest.getKey()),
                         !unlisted.contains(guest.getKey()),
-                        "",
+                        GuestWait.NONE,
                         false,
                         isExecuting(guest.getKey())
                                 ? vitals.getOrDefault(guest.getKey(), Vitals.UNKNOWN)

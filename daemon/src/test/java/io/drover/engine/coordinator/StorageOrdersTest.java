@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.GuestWait;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
@@ -37,7 +38,16 @@ class StorageOrdersTest {
 
     private List<VmId> orphans() {
         GuestReport waiting = new GuestReport(
-                DB, GuestState.OFF, 0, "", Optional.empty(), true, true, "its files", false, Vitals.UNKNOWN);
+                DB,
+                GuestState.OFF,
+                0,
+                "",
+                Optional.empty(),
+                true,
+                true,
+                GuestWait.onHost("its files"),
+                false,
+                Vitals.UNKNOWN);
         NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report())
                 .guests(List.of(waiting))
                 .build();

@@ -15,6 +15,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.ErrorKind;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.GuestWait;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
@@ -333,7 +334,16 @@ class CoordinatorSeatTest {
 
     private NodeOrders report(long sequence, boolean isListed) {
         GuestReport guest = new GuestReport(
-                OWN, GuestState.RUNNING, 1L << 20, "", Optional.empty(), isListed, isListed, "", false, Vitals.UNKNOWN);
+                OWN,
+                GuestState.RUNNING,
+                1L << 20,
+                "",
+                Optional.empty(),
+                isListed,
+                isListed,
+                GuestWait.NONE,
+                false,
+                Vitals.UNKNOWN);
         return seat.heard(UsualReport.of(SELF, 1)
                         .sequence(sequence)
                         .guests(List.of(guest))

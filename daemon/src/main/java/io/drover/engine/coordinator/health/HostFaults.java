@@ -44,7 +44,7 @@ public final class HostFaults {
                             "has a hardware fault: " + probe.evidence()
                                     + "; after the repair: drover node clear-faults " + node.id()));
         } else if (!probe.isLasting()
-                && !probe.evidence().equals(ProbeStatus.UNCHECKED)
+                && probe.isChecked()
                 && known.filter(HostFault::isCleared).isPresent()) {
             round.put(node.withFaults(faults));
         }

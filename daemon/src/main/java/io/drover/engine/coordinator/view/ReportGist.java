@@ -47,7 +47,7 @@ final class ReportGist {
         List<ProbeStatus> probes = new ArrayList<>();
         for (ProbeStatus probe : said.probes()) {
             String evidence = probe.level() == HealthLevel.HEALTHY ? "" : probe.evidence();
-            probes.add(new ProbeStatus(probe.name(), probe.level(), evidence, Instant.EPOCH, probe.isLasting()));
+            probes.add(new ProbeStatus(probe.name(), probe.level(), evidence, Instant.EPOCH, probe.finding()));
         }
         return said.with().probes(probes).clockAhead(Duration.ZERO).build();
     }

@@ -18,7 +18,8 @@ class LadderTest extends HealthFixture {
     }
 
     private static ProbeStatus fault(String evidence) {
-        return new ProbeStatus("hardware", HealthLevel.CRITICAL, evidence, ClusterModel.START, true);
+        return new ProbeStatus(
+                "hardware", HealthLevel.CRITICAL, evidence, ClusterModel.START, ProbeStatus.Finding.LASTING);
     }
 
     @Test

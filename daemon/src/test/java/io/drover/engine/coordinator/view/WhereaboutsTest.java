@@ -13,6 +13,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.GuestWait;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.UsualReport;
@@ -78,7 +79,16 @@ class WhereaboutsTest {
     private static ClusterView view(boolean isListed, int silentSeconds, Map<VmId, VmRecord> vms) {
         Instant now = ClusterModel.START;
         GuestReport guest = new GuestReport(
-                VM.id(), GuestState.RUNNING, 0, "", Optional.empty(), isListed, false, "", false, Vitals.UNKNOWN);
+                VM.id(),
+                GuestState.RUNNING,
+                0,
+                "",
+                Optional.empty(),
+                isListed,
+                false,
+                GuestWait.NONE,
+                false,
+                Vitals.UNKNOWN);
         NodeView.Heard heard = new NodeView.Heard(
                 UsualReport.of(HOST, 1).guests(List.of(guest)).build(), now.minusSeconds(silentSeconds));
         NodeView node = new NodeView(NodeRecord.unseen(HOST, true).joined(), Optional.empty(), Optional.of(heard));

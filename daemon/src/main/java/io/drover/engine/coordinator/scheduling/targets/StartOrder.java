@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestWait;
 import io.drover.model.NodeReport;
 import io.drover.model.Phase;
 import io.drover.model.ReadySign;
@@ -46,7 +47,7 @@ public final class StartOrder {
      * @param cluster asked only if a VM waits
      */
     public static List<VmId> cleared(Supplier<ClusterView> cluster, NodeReport report) {
-        List<VmId> waiting = report.guestsThat(guest -> guest.waitsFor().equals(GuestReport.DEPENDENCIES));
+        List<VmId> waiting = report.guestsThat(guest -> guest.awaited().kind() == GuestWait.Kind.DEPENDENCIES);
         if (waiting.isEmpty()) {
             return waiting;
         }
