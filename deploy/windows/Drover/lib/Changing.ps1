@@ -23,6 +23,13 @@ function Suspend-DroverNode {
     .PARAMETER LeaveOthers
     Counts the node as drained although VMs that are only watched, or are not clustered, still run on it.
 
+    .PARAMETER Immovable
+    What happens to VMs that cannot leave. Fail, the default, fails the drain, and Run lets them run on. Save and
+    ShutDown stop them until the node is resumed.
+
+    .PARAMETER Deadline
+    Gives up on the remaining VMs after this time, such as 00:10:00. By default, there is no limit.
+
     .PARAMETER Reason
     Why, for the history.
 
@@ -41,7 +48,9 @@ function Suspend-DroverNode {
         [switch] $ForceDrain,
         [string] $Reason,
         [switch] $Wait,
-        [switch] $LeaveOthers
+        [switch] $LeaveOthers,
+        [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable = 'Fail',
+        [timespan] $Deadline
     )
 
     begin {
@@ -53,7 +62,9 @@ function Suspend-DroverNode {
     process {
         foreach ($each in $Name) {
             $request = @{ node = $each; target = $TargetNode; force = $ForceDrain.IsPresent }
-            if ($LeaveOthers) { $request.leaveOthers = $true }
+            if ($LeaveOthers) { $request.leaveOthers = $LeaveOthers.IsPresent }
+            if ($Immovable -ne 'Fail') { $request.immovable = $Immovable }
+            if ($PSBoundParameters.ContainsKey('Deadline')) { $request.deadline = $Deadline.TotalSeconds }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'drain' -Method 'DrainNode' -Request $request -Reason $Reason -Wait $Wait
         }
     }

@@ -49,6 +49,7 @@ Assert-Like 'unknown name' (Get-Failure { Get-DroverVM vm9 }) "DroverUsage*no 'v
 # A drain.
 Assert-Like 'no -Drain' (Get-Failure { Suspend-DroverNode node1 }) '*Add -Drain*'
 Assert-Like 'dry run' (Suspend-DroverNode node1 -Drain -WhatIf | Out-String -Width 200) '*From*vm1*Live*node1*vm2*'
+Assert-Like 'options' (Suspend-DroverNode node1 -Drain -Immovable shutdown -Deadline 00:10:00 -WhatIf).Count '2'
 Assert-Like 'after the dry run' (Get-DroverNode node1).State 'Up'
 $drain = Get-DroverNode node1 | Suspend-DroverNode -Drain -Wait -Reason "f$([char] 0xfc)r Updates"
 Assert-Like 'drain' "$($drain.State) $($drain.Actor) $($drain.Reason)" "Completed operator f$([char] 0xfc)r Updates"

@@ -32,11 +32,29 @@ const operate = one.bind(null, "operator");
 const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
-export const drain = (node) =>
-  operate("Drain", node, "DrainNode", ({ force, leaveOthers }) => ({ node, force, leaveOthers }), [
+export function drain(node) {
+  // Defaults are left out, because older agents refuse fields that they do not know.
+  const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
+    node,
+    target,
+    force,
+    leaveOthers,
+    ...(deadline && { deadline: Number(deadline) }),
+    ...(immovable && { immovable }),
+  });
+  return operate("Drain", node, "DrainNode", request, [
+    { name: "target", label: "To", placeholder: "the best hosts" },
+    { name: "deadline", label: "Deadline", choices: choices({ 600: "10 minutes", 3600: "1 hour", 14400: "4 hours", "": "None" }) },
+    {
+      name: "immovable",
+      label: "VMs that cannot leave",
+      choices: choices({ "": "Fail the drain", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
+      hint: "saved or shut down, they run again when the host is resumed",
+    },
     { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
     { name: "leaveOthers", label: "Leave VMs that are only watched or not clustered", type: "checkbox" },
   ]);
+}
 
 export const resume = (node) =>
   operate("Resume", node, "ResumeNode", ({ failback }) => ({ node, failback }), [
