@@ -19,7 +19,7 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 
-/** Plans the failovers that have not happened yet. No VM moves aside in these plans. Used by one thread. */
+/** Plans the failovers that have not happened yet. No VM is promised a place for which others would have to move aside. Used by one thread. */
 public final class WhatIf {
 
     /** The effort of each plan; see {@link Planner}. */
@@ -92,9 +92,9 @@ public final class WhatIf {
      */
     public Map<VmId, Prospect> prospectsOn(NodeId node, BiFunction<List<Host>, List<Demand>, Solution> makingRoom) {
         Solution plan = plan(List.of(node));
-        Solution fuller = plan.left().stream().noneMatch(demand -> Placement.isPossible(demand, plan.hosts(), affinity))
-                ? plan
-                : plan(List.of(node), makingRoom);
+        boolean mayChange = !plan.placed().isEmpty()
+                && plan.left().stream().anyMatch(demand -> Placement.isPossible(demand, plan.hosts(), affinity));
+        Solution fuller = mayChange ? plan(List.of(node), makingRoom) : plan;
         Map<VmId, Prospect> prospects = new HashMap<>();
         Map<Priority, Optional<VmSpec>> rivals = new EnumMap<>(Priority.class);
         plan.placed().forEach(placed -> {

@@ -7,6 +7,7 @@ import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.Obstacle;
+import io.drover.model.ObstacleKind;
 import io.drover.model.Obstacles;
 import io.drover.model.VmSpec;
 import java.util.Optional;
@@ -18,6 +19,7 @@ public final class Remedies {
     /** Sums up why no node takes a VM, with how to open a closed one that may own it, or make an open one suit it. */
     public static Obstacle noHost(ClusterView view, VmSpec vm, Choice.Nowhere nowhere) {
         Optional<String> open = nowhere.refusals().stream()
+                .filter(refusal -> refusal.kind() == ObstacleKind.HOST_CLOSED)
                 .flatMap(refusal -> refusal.host().stream())
                 .filter(vm::mayRunOn)
                 .flatMap(host -> view.node(host).flatMap(node -> toOpen(node, view)).stream())
