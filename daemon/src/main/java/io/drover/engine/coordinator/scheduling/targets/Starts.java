@@ -209,7 +209,10 @@ public final class Starts {
         if (!overloaded.isEmpty() && place(round, vm, Set.of(), intended) instanceof Choice.Chosen chosen) {
             return new Answer.Waits(Cause.NO_SLOT, forSlot(round.view(), chosen.target()));
         }
-        return WaitReasons.forRoom(round.view(), vm, (Choice.Nowhere) choice);
+        return WaitReasons.forOwner(round.view(), vm)
+                .map(why -> new Answer.Waits(Cause.NO_POSSIBLE_OWNER, why))
+                .orElseGet(() -> new Answer.Waits(
+                        Cause.NO_CAPACITY, "waiting for capacity: " + ((Choice.Nowhere) choice).text()));
     }
 
     /** Returns the wait message for a node whose start slots are all in use. */

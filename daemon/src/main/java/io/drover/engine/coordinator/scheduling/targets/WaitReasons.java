@@ -4,8 +4,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.engine.placement.Choice;
-import io.drover.model.Cause;
 import io.drover.model.NodeId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
@@ -17,17 +15,16 @@ import java.util.stream.Collectors;
 public final class WaitReasons {
     private WaitReasons() {}
 
-    /** Explains that no node has capacity for the VM, or that none of its possible owners accepts VMs. */
-    static Starts.Answer.Waits forRoom(ClusterView view, VmRecord vm, Choice.Nowhere nowhere) {
+    /** Explains that none of a VM's possible owners accepts VMs; empty if one does. */
+    static Optional<String> forOwner(ClusterView view, VmRecord vm) {
         List<NodeId> owners = vm.spec().possibleOwners();
         List<String> closed = owners.stream()
                 .flatMap(owner -> closed(view, owner).map(why -> owner + " " + why).stream())
                 .toList();
         if (!owners.isEmpty() && closed.size() == owners.size()) {
-            return new Starts.Answer.Waits(
-                    Cause.NO_POSSIBLE_OWNER, "waiting for a possible owner: " + String.join(", ", closed));
+            return Optional.of("waiting for a possible owner: " + String.join(", ", closed));
         }
-        return new Starts.Answer.Waits(Cause.NO_CAPACITY, "waiting for capacity: " + nowhere.text());
+        return Optional.empty();
     }
 
     private static Optional<String> closed(ClusterView view, NodeId node) {
