@@ -14,6 +14,7 @@ import io.drover.config.TlsConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.hyperv.host.DomainControllers;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
@@ -21,7 +22,6 @@ import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.runtime.ensemble.StoredEnsemble;
 import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
@@ -203,7 +203,7 @@ final class AgentTls implements AutoCloseable {
             probe = next;
             reasons.tell(Reason.of(
                     next.level() == HealthLevel.HEALTHY ? Severity.INFO : Severity.WARNING,
-                    Topic.HEALTH,
+                    EventKind.HEALTH,
                     config.node(),
                     next.evidence()));
         }

@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainStatus;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.HostFault;
 import io.drover.model.Immovable;
@@ -27,7 +28,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.text.Summaries;
@@ -81,7 +81,7 @@ final class NodeRequests {
         round.put(
                 operation,
                 reason(
-                        Topic.DRAIN,
+                        EventKind.DRAIN_BEGUN,
                         operation,
                         "is paused and drained of " + count + " VMs" + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
@@ -203,7 +203,7 @@ final class NodeRequests {
         round.put(
                 operation,
                 reason(
-                        Topic.DRAIN,
+                        EventKind.NODE_RESUMED,
                         operation,
                         (isInService ? "is in service, " : "is taken back into service, ") + steps.size()
                                 + " VMs return" + because(request.context())));
@@ -275,7 +275,10 @@ final class NodeRequests {
         }
         round.put(
                 operation,
-                reason(Topic.EVACUATION, operation, "is evacuated as requested" + because(request.context())));
+                reason(
+                        EventKind.EVACUATION_BEGUN,
+                        operation,
+                        "is evacuated as requested" + because(request.context())));
         return Verdicts.accepted(round, operation, plan);
     }
 
@@ -288,8 +291,8 @@ final class NodeRequests {
                 .requestId(context.requestId());
     }
 
-    private static Reason reason(Topic topic, Operation operation, String text) {
-        return Reason.of(Severity.INFO, topic, operation.node().orElseThrow(), text)
+    private static Reason reason(EventKind kind, Operation operation, String text) {
+        return Reason.of(Severity.INFO, kind, operation.node().orElseThrow(), text)
                 .in(operation.id())
                 .by(operation.actor());
     }
@@ -321,7 +324,7 @@ final class NodeRequests {
                         .toList()),
                 Reason.of(
                         Severity.INFO,
-                        Topic.HEALTH,
+                        EventKind.HEALTH,
                         node.id(),
                         "has its hardware faults cleared (" + faults + ")" + Verdicts.because(request.context())));
     }

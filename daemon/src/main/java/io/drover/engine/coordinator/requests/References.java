@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
@@ -156,7 +156,7 @@ public final class References {
             texts.add("cannot start or fail over until one of its possible owners joins");
         }
         return texts.stream()
-                .map(text -> Reason.of(Severity.WARNING, Topic.VM, spec.id(), text))
+                .map(text -> Reason.of(Severity.WARNING, EventKind.VM, spec.id(), text))
                 .toList();
     }
 

@@ -11,6 +11,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
 import io.drover.model.DrainPolicy;
+import io.drover.model.EventKind;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
 import io.drover.model.HealthPolicy;
@@ -22,7 +23,6 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.time.Duration;
@@ -115,7 +115,7 @@ public final class Evacuations {
                 evacuation,
                 Reason.of(
                                 Severity.WARNING,
-                                Topic.EVACUATION,
+                                EventKind.EVACUATION_BEGUN,
                                 node,
                                 "is evacuating its " + count + (restarts ? " VMs by restarts: " : " VMs: ") + why)
                         .in(evacuation.id()));
@@ -129,7 +129,8 @@ public final class Evacuations {
             if (isMeant && which.test(operation) && !operation.cancelRequested()) {
                 round.put(
                         operation.cancelling(),
-                        Reason.of(Severity.INFO, Topic.EVACUATION, node, why).in(operation.id()));
+                        Reason.of(Severity.INFO, EventKind.EVACUATION, node, why)
+                                .in(operation.id()));
             }
         }
     }

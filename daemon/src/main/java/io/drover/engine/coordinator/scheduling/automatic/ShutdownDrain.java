@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
@@ -14,7 +15,6 @@ import io.drover.model.OperationKind;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -82,14 +82,14 @@ public final class ShutdownDrain {
                     drain,
                     Reason.of(
                                     Severity.INFO,
-                                    Topic.DRAIN,
+                                    EventKind.DRAIN_BEGUN,
                                     id,
                                     "is shutting down and is drained of " + here.size() + " VMs")
                             .in(drain.id()));
         } else if (mode != node.mode()) {
             round.put(
                     node.withMode(mode, DrainStatus.NOT_INITIATED, Optional.empty(), WHY, Operation.SELF),
-                    Reason.of(Severity.INFO, Topic.NODE, id, "is shutting down and takes no more VMs"));
+                    Reason.of(Severity.INFO, EventKind.NODE, id, "is shutting down and takes no more VMs"));
         }
     }
 
@@ -133,6 +133,6 @@ public final class ShutdownDrain {
     private static void stays(Round round, NodeRecord node) {
         round.put(
                 node.withMode(NodeMode.ACTIVE, node.drainStatus(), node.drainOperation(), "", ""),
-                Reason.of(Severity.INFO, Topic.NODE, node.id(), "does not shut down after all"));
+                Reason.of(Severity.INFO, EventKind.NODE, node.id(), "does not shut down after all"));
     }
 }

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.operations;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.Immovable;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -13,7 +14,6 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.StopRequest;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -54,7 +54,8 @@ final class KeptSteps {
                 : vm.withStopRequest(StopRequest.of(drain.id(), false)).withDrainedFrom(Optional.of(node));
         if (vm.desired() == DesiredState.RUNNING) {
             round.put(
-                    asked, Reason.of(Severity.WARNING, Topic.VM, vm.id(), text).in(drain.id()));
+                    asked,
+                    Reason.of(Severity.WARNING, EventKind.VM, vm.id(), text).in(drain.id()));
         }
         return kept;
     }

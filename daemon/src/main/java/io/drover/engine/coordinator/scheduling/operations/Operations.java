@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
+import io.drover.model.EventKind;
 import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -24,7 +25,6 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.TimeOrder;
-import io.drover.model.Topic;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -259,7 +259,7 @@ public final class Operations {
                 ended,
                 Reason.of(
                                 severity,
-                                topic(ended.kind()),
+                                endOf(ended.kind()),
                                 subject(ended),
                                 ended.kind().name().toLowerCase(java.util.Locale.ROOT) + " "
                                         + ended.state().name().toLowerCase(java.util.Locale.ROOT) + ": "
@@ -308,12 +308,13 @@ public final class Operations {
         };
     }
 
-    private static Topic topic(OperationKind kind) {
+    private static EventKind endOf(OperationKind kind) {
         return switch (kind) {
-            case DRAIN, RESUME -> Topic.DRAIN;
-            case EVACUATE -> Topic.EVACUATION;
-            case MIGRATE -> Topic.MIGRATION;
-            case START, STOP -> Topic.VM;
+            case DRAIN -> EventKind.DRAIN_ENDED;
+            case RESUME -> EventKind.DRAIN;
+            case EVACUATE -> EventKind.EVACUATION_ENDED;
+            case MIGRATE -> EventKind.MIGRATION;
+            case START, STOP -> EventKind.VM;
         };
     }
 

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.ObstacleKind;
@@ -19,7 +20,6 @@ import io.drover.model.Severity;
 import io.drover.model.StepState;
 import io.drover.model.StopRequest;
 import io.drover.model.TimeOrder;
-import io.drover.model.Topic;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
@@ -48,11 +48,14 @@ public final class RestartSteps {
                         .withDrainedFrom(MovePlanner.home(round, operation, vm, owner)),
                 Reason.of(
                                 Severity.WARNING,
-                                Topic.VM,
+                                !isSaved && operation.isAutomatic() && !operation.isForShutdown()
+                                        ? EventKind.VM_STOPPED_FOR_FAILING_HOST
+                                        : EventKind.VM,
                                 vm.id(),
                                 (isSaved ? "is saved on " : "is stopped on ") + owner + " to be "
                                         + (isSaved ? "restored" : "started") + " on another node"
                                         + cause(operation))
+                        .on(owner)
                         .in(operation.id()));
         round.keepMemory(vm.id(), chosen.node());
         return step.begun(chosen.node(), round.view().now());
@@ -124,7 +127,7 @@ public final class RestartSteps {
             String why) {
         round.put(
                 vm.withStopRequest(StopRequest.of(operation.id(), false)).withDrainedFrom(Optional.of(owner)),
-                Reason.of(Severity.WARNING, Topic.VM, vm.id(), "is shut down with its host " + owner + ": " + why)
+                Reason.of(Severity.WARNING, EventKind.VM, vm.id(), "is shut down with its host " + owner + ": " + why)
                         .in(operation.id()));
         return step.ended(
                 end,
