@@ -95,7 +95,7 @@ class ArchitectureTest {
                         "coordination",
                         "model..",
                         "config"),
-                imports("platform..", "model..", "proto.."),
+                imports("platform..", "model..", "proto..", "proto.."),
                 imports("platform.files", "platform..", "model.."),
                 imports("platform.remote", "platform..", "model.."),
                 imports("platform.supervision", "platform..", "model.."),
@@ -137,6 +137,7 @@ class ArchitectureTest {
                 imports("health..", "hypervisor", "engine.agent..", "model..", "config"),
                 imports(
                         "metrics..",
+                        "platform.messages",
                         "coordination",
                         "hypervisor",
                         "fencing",

@@ -4,8 +4,11 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import io.drover.model.ErrorKind;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;
@@ -20,6 +23,7 @@ import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /**
  * Cuts long answers into pages. A token names the last item of its page, so the agent keeps nothing between calls, and an item
@@ -59,9 +63,11 @@ record Paging(int size, String token) {
         }
         GetStatusResponse.Builder page = whole.toBuilder();
         if (whole.getProblemsCount() > PROBLEMS) {
-            page.clearProblems()
-                    .addAllProblems(whole.getProblemsList().subList(0, PROBLEMS))
-                    .addProblems("and " + (whole.getProblemsCount() - PROBLEMS) + " more problems");
+            Fault rest = FaultCatalog.more(whole.getProblemsCount() - PROBLEMS);
+            FaultMessages.setProblems(
+                    page,
+                    Stream.concat(FaultMessages.problems(whole).limit(PROBLEMS), Stream.of(rest))
+                            .toList());
         }
         cut(page, List.of(NODES, OPERATIONS, VMS)).ifPresent(page::setNextPageToken);
         return page.build();

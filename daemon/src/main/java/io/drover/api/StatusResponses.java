@@ -7,7 +7,9 @@ import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.status.Arrivals;
+import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
+import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
@@ -16,15 +18,12 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
-import io.drover.model.DrainStatus;
-import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
@@ -35,6 +34,7 @@ import io.drover.model.Tie;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.text.DurationText;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
 import io.drover.proto.v1.ClusterHealth;
@@ -47,7 +47,6 @@ import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.VoterStatus;
 import java.time.Duration;
 import java.time.Instant;
-import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -56,7 +55,6 @@ import java.util.function.Function;
 
 /** Builds status responses from the coordinator's view. Pure. */
 public final class StatusResponses {
-    private static final int CRASHES_MAX = 50;
 
     /** How many finished operations a status shows. */
     private static final int RECENT = 10;
@@ -82,23 +80,17 @@ public final class StatusResponses {
                 .setAt(Times.toProto(view.now()))
                 .setQuorate(true)
                 .setSettings(SettingsCodec.toProto(view.settings()));
-        List<String> problems = new ArrayList<>();
-        QuorumView quorum = QuorumView.of(view);
-        answer.setQuorum(toProto(quorum));
-        problems.addAll(StatusProblems.ofCluster(view, quorum));
+        Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm));
+        answer.setQuorum(toProto(diagnosis.quorum()));
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
             answer.addNodes(status);
-            StatusProblems.ofNode(node, status, view).ifPresent(problems::add);
         });
-        problems.addAll(HealthProblems.ofStorage(view));
-        problems.addAll(HealthProblems.ofDevices(view));
-        VmStates states = new VmStates(view);
         Arrivals arrivals = new Arrivals(view);
         view.vms().values().forEach(vm -> {
-            VmStatus.Builder status = vm(vm, states.of(vm), view);
+            VmStatus.Builder status = vm(vm, diagnosis.condition(vm.id()), view);
             since.apply("vm/" + vm.id())
                     .or(() -> status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
                             ? arrivals.runningSince(vm)
@@ -107,25 +99,16 @@ public final class StatusResponses {
             Optional.ofNullable(validation.failovers().get(vm.id()))
                     .ifPresent(failover -> status.setFailover(toProto(failover)));
             answer.addVms(status);
-            StatusProblems.ofVm(vm, status, view)
-                    .or(() -> HealthProblems.ofGuest(vm, status, view))
-                    .ifPresent(problems::add);
-            if (status.getState() == io.drover.proto.v1.VmState.VM_STATE_RUNNING
-                    && answer.getNewsCount() < CRASHES_MAX) {
-                StatusProblems.recentCrash(vm, view.now()).ifPresent(answer::addNews);
-            }
         });
-        problems.addAll(HealthProblems.ofUnsafeVms(view, validation));
-        view.settings()
-                .maintenance()
-                .flatMap(run -> StatusProblems.endOf(run, view.now()))
-                .ifPresent(answer::addNews);
-        WindowsResponses.addTo(answer, view, problems);
+        WindowsResponses.addTo(answer, view);
         operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
-        answer.addAllProblems(problems);
+        FaultMessages.setProblems(answer, diagnosis.problems());
+        FaultMessages.setNews(answer, diagnosis.news());
         leaseAdvice(view.settings().lease()).ifPresent(answer::addAdvice);
         answer.setHealth(
-                problems.isEmpty() ? ClusterHealth.CLUSTER_HEALTH_HEALTHY : ClusterHealth.CLUSTER_HEALTH_DEGRADED);
+                diagnosis.problems().isEmpty()
+                        ? ClusterHealth.CLUSTER_HEALTH_HEALTHY
+                        : ClusterHealth.CLUSTER_HEALTH_DEGRADED);
         return answer;
     }
 
@@ -204,7 +187,7 @@ public final class StatusResponses {
                 .setState(Enums.NODE_STATE.toProto(state))
                 .setDrainStatus(Enums.DRAIN_STATUS.toProto(node.record().drainStatus()))
                 .setIncarnation(node.record().incarnation())
-                .setMessage(message(node, state, view))
+                .setMessage(NodeMessages.of(node, state, view))
                 .setReason(node.record().reason())
                 .setActor(node.record().actor())
                 .setVoter(view.voters().members().contains(node.id()))
@@ -263,68 +246,6 @@ public final class StatusResponses {
 
     private static void fillLive(NodeStatus.Builder status, LiveNode live) {
         status.setGrpcAddress(live.grpcAddress()).setHttpAddress(live.httpAddress());
-    }
-
-    private static String message(NodeView node, NodeState state, ClusterView view) {
-        List<String> parts = new ArrayList<>();
-        switch (state) {
-            case ISOLATED -> parts.add(NodeStates.isolated(node, view));
-            case JOINING ->
-                parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
-            case DOWN -> parts.add(down(node.record()));
-            case QUARANTINED ->
-                parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
-                        + node.record()
-                                .quarantinedUntil()
-                                .map(until ->
-                                        until.truncatedTo(ChronoUnit.SECONDS).toString())
-                                .orElse("it is cleared"));
-            case UP, PAUSED -> {}
-        }
-        HostHealth.worst(node, view)
-                .ifPresent(probe -> parts.add("probe " + probe.name() + " "
-                        + probe.level().name().toLowerCase(java.util.Locale.ROOT) + ": " + probe.evidence()));
-        HostHealth.whySpared(node, view).ifPresent(parts::add);
-        if (!node.record().openFaults().isEmpty()) {
-            parts.add("after the repair: drover node clear-faults " + node.id());
-        }
-        NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
-        view.operations().values().stream()
-                .filter(operation -> operation.state() == OperationState.RUNNING
-                        && operation.node().equals(Optional.of(node.id())))
-                .map(StatusResponses::progress)
-                .forEach(parts::add);
-        if (node.record().drainStatus() == DrainStatus.FAILED) {
-            parts.add("drain failed: "
-                    + node.record()
-                            .drainOperation()
-                            .flatMap(id -> Optional.ofNullable(view.operations().get(id)))
-                            .map(Operation::message)
-                            .orElse("see drover op list"));
-        }
-        return String.join("; ", parts);
-    }
-
-    private static String down(NodeRecord node) {
-        if (node.incarnation() == 0) {
-            return "it has never joined";
-        }
-        return node.fencing() == FencingState.LEFT ? "it was shut down" : "it failed, and runs no VMs";
-    }
-
-    /** Describes an operation's progress. */
-    static String progress(Operation operation) {
-        long done = operation.steps().stream()
-                .filter(step -> step.state().isFinal())
-                .count();
-        String waits = operation.steps().stream()
-                .filter(step -> !step.state().isFinal() && !step.message().isEmpty())
-                .map(step -> step.vm() + " " + step.message())
-                .findFirst()
-                .map(text -> " (" + text + ")")
-                .orElse("");
-        return operation.kind().name().toLowerCase(java.util.Locale.ROOT) + " " + operation.id() + ": " + done + " of "
-                + operation.steps().size() + " VMs" + waits;
     }
 
     public static VmStatus.Builder vm(VmRecord vm, ClusterView view) {

@@ -6,6 +6,8 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.Cause;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -38,8 +40,7 @@ final class BackupCommand extends BaseCommand.Client {
     }
 
     static boolean isInSafeMode(GetStatusResponse status) {
-        return status.getSettings().getFailover().getDisarmed()
-                && status.getSettings().getFailover().getDisarmReason().startsWith("safe mode");
+        return FaultMessages.problems(status).anyMatch(problem -> problem.cause() == Cause.SAFE_MODE);
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.Fault;
 import io.drover.model.FaultKind;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
@@ -61,8 +62,9 @@ final class ValidateCommand extends BaseCommand.Client {
                     "its coordinator is too old",
                     "upgrade " + status.getCoordinator());
         }
-        List<String> devices = status.getProblemsList().stream()
-                .filter(problem -> Fault.of(problem).kind() == FaultKind.FENCING_DEVICE)
+        List<String> devices = FaultMessages.problems(status)
+                .filter(problem -> problem.kind() == FaultKind.FENCING_DEVICE)
+                .map(Fault::text)
                 .toList();
         program().printer().print(() -> tree(vms, hosts, devices), () -> lines(vms, hosts, devices));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)

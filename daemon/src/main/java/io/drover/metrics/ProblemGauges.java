@@ -2,6 +2,7 @@ package io.drover.metrics;
 
 import io.drover.model.Fault;
 import io.drover.model.FaultKind;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -47,8 +48,7 @@ final class ProblemGauges {
     }
 
     private static Map<FaultKind, List<String>> subjects(GetStatusResponse status) {
-        return status.getProblemsList().stream()
-                .map(Fault::of)
+        return FaultMessages.problems(status)
                 .collect(Collectors.groupingBy(Fault::kind, Collectors.mapping(Fault::subject, Collectors.toList())));
     }
 }

@@ -1,88 +1,126 @@
 package io.drover.model;
 
-import java.util.Locale;
-import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+/** The kinds of problem and of news that a status lists. */
+public enum FaultKind implements Labelled {
+    /** Nothing is decided. */
+    NO_COORDINATOR(Severity.ERROR, FaultRemedy.BRING_HOSTS_BACK),
 
-/**
- * The kinds of problem that a status lists. Coordinators of every version send problems as sentences, so a kind is
- * known by how its sentence begins. The first kind that fits counts.
- */
-public enum FaultKind {
-    NO_COORDINATOR(true, "()(?:there is no coordinator|the coordination service does not answer)"),
-    NO_QUORUM(true, "()there (?:is no quorum|are no voters)"),
-    QUORUM_AT_RISK(false, "()\\d+ of \\d+ voters answer"),
-    QUORUM_FORCED(false, "()the quorum is "),
-    DISARMED(false, "()the cluster is disarmed"),
-    CLUSTER_STOPPED(false, "()the cluster is stopped"),
-    FENCING_ON_HOLD(true, "()fencing is on hold"),
-    CLOCK_SKEW(false, "the clock of node (\\S+) is "),
-    PATH_BROKEN(false, "the way from (\\S+ to \\S+ at \\S+) is broken"),
-    STORAGE_LOST(true, "storage (.+?) is not reached by "),
-    FENCING_DEVICE(false, "the fencing device of node (\\S+) "),
-    NO_COLD_START(false, "()no VM would start after a power failure"),
-    NODE_TOO_OLD(false, "node (\\S+) is too old"),
+    /** Too few voters answer. */
+    NO_QUORUM(Severity.ERROR, FaultRemedy.BRING_HOSTS_BACK),
 
-    /** Silent after a drain, as for a reboot. */
-    NODE_AWAY(false, "node (\\S+) is away"),
-    /** Isolated or down: one follows the other, and they are one fault. */
-    NODE_DOWN(true, "node (\\S+) is (?:isolated|down)"),
-    NODE_QUARANTINED(false, "node (\\S+) is quarantined"),
-    DRAIN_FAILED(false, "node (\\S+) is .*drain failed"),
-    NODE_UNHEALTHY(false, "node (\\S+) is "),
-    NO_SPARE_ROOM(false, "()the spare room is gone"),
-    RULE_BROKEN(false, "rule (.+?) does not hold"),
+    /** A voter is missing, and one more would stop the cluster. */
+    QUORUM_AT_RISK(Severity.WARNING, FaultRemedy.BRING_VOTER_BACK),
 
-    /** Failed, or off although it should run. */
-    VM_DOWN(true, "VM (.+?) is (?:failed|off):"),
-    /** Saved or shut down by a drain, as somebody has asked. */
-    VM_KEPT(false, "VM (.+?) waits for its host"),
-    VM_UNMONITORED(false, "VM (.+?) is unmonitored:"),
-    VM_UNPROTECTED(false, "VM (.+?) is not protected:"),
-    /** In memory, but it does not execute or does not answer. */
-    VM_HUNG(true, "VM (.+?) is (?:silent|stalled):"),
-    VM_PAUSED(false, "VM (.+?) is (?:paused|saved)\\b"),
-    VM_UNSAFE(false, "VM (.+?) could not fail over:"),
+    /** A minority goes on because somebody has forced it. */
+    QUORUM_FORCED(Severity.WARNING, FaultRemedy.NONE),
 
-    /** Not a problem, because the VM is well again, but worth a notification. */
-    VM_RESTARTED(false, "VM (.+?) runs again after a failure"),
-    /** Not a problem either. It is told once, and its end is not. */
-    MAINTENANCE_ENDED(false, "the maintenance run has (?:ended|stopped) at (\\S+)"),
-    WINDOWS_CLUSTER(false, "the Windows cluster of node (\\S+) "),
-    UNREADABLE_RECORD(false, "(.+?) is left alone, because "),
+    /** Automatic action is off, on request or in safe mode. */
+    DISARMED(Severity.WARNING, FaultRemedy.ARM),
 
-    /** What a newer coordinator says. Figures may change while the fault lasts, so the subject ends before them. */
-    OTHER(false, "([^:\\d]{0,80})");
+    /** Somebody has stopped the cluster. */
+    CLUSTER_STOPPED(Severity.WARNING, FaultRemedy.START_CLUSTER),
 
-    private final boolean isCritical;
+    /** A node is suspected, but the coordinator may be the one that is cut off. */
+    FENCING_ON_HOLD(Severity.ERROR, FaultRemedy.NONE),
 
-    @SuppressWarnings("ImmutableEnumChecker") // a pattern is immutable
-    private final Pattern beginning;
+    /** A node's clock differs from that of most voters. */
+    CLOCK_SKEW(Severity.WARNING, FaultRemedy.SET_CLOCK),
 
-    FaultKind(boolean isCritical, String beginning) {
-        this.isCritical = isCritical;
-        this.beginning = Pattern.compile(beginning);
+    /** A node's renewals get no answer at one address of a voter. */
+    PATH_BROKEN(Severity.WARNING, FaultRemedy.CHECK_NETWORK),
+
+    /** Hosts do not reach a share. */
+    STORAGE_LOST(Severity.ERROR, FaultRemedy.CHECK_STORAGE),
+
+    /** A node's fencing device fails its test. */
+    FENCING_DEVICE(Severity.WARNING, FaultRemedy.CHECK_DEVICE),
+
+    /** The agents need a domain controller, and all are VMs of the cluster. */
+    NO_COLD_START(Severity.WARNING, FaultRemedy.NONE),
+
+    /** A node does not know the cluster's feature level. */
+    NODE_TOO_OLD(Severity.WARNING, FaultRemedy.UPGRADE),
+
+    /** A node is silent after a drain, as for a reboot. */
+    NODE_AWAY(Severity.WARNING, FaultRemedy.NONE),
+
+    /** A node is isolated or down. One follows the other, so they are one problem. */
+    NODE_DOWN(Severity.ERROR, FaultRemedy.CHECK_HOST),
+
+    /** A node was lost too often. */
+    NODE_QUARANTINED(Severity.WARNING, FaultRemedy.CLEAR_QUARANTINE),
+
+    /** A drain has left VMs behind. */
+    DRAIN_FAILED(Severity.WARNING, FaultRemedy.DRAIN_AGAIN),
+
+    /** A node fails a probe, gets no lease or declines VMs. */
+    NODE_UNHEALTHY(Severity.WARNING, FaultRemedy.SEE_EVENTS),
+
+    /** The room that is kept for failures is in use. */
+    NO_SPARE_ROOM(Severity.WARNING, FaultRemedy.SEE_CAPACITY),
+
+    /** A rule does not hold. */
+    RULE_BROKEN(Severity.WARNING, FaultRemedy.MEND_RULE),
+
+    /** A VM has failed, or is off although it should run. */
+    VM_DOWN(Severity.ERROR, FaultRemedy.EXPLAIN_VM),
+
+    /** A drain has saved a VM or shut it down, as somebody has asked. */
+    VM_KEPT(Severity.WARNING, FaultRemedy.RESUME_NODE),
+
+    /** The cluster cannot see a VM. */
+    VM_UNMONITORED(Severity.WARNING, FaultRemedy.EXPLAIN_VM),
+
+    /** A VM should be protected, and cannot be. */
+    VM_UNPROTECTED(Severity.WARNING, FaultRemedy.LOWER_CARE),
+
+    /** A VM is in memory, but does not execute or does not answer. */
+    VM_HUNG(Severity.ERROR, FaultRemedy.SEE_CONSOLE),
+
+    /** A VM that should run is paused or saved. */
+    VM_PAUSED(Severity.WARNING, FaultRemedy.EXPLAIN_VM),
+
+    /** A VM could not fail over. */
+    VM_UNSAFE(Severity.WARNING, FaultRemedy.VALIDATE),
+
+    /** News: a VM runs again after a crash. */
+    VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
+
+    /** News: a maintenance run has ended or stopped. */
+    MAINTENANCE_ENDED(Severity.INFO, FaultRemedy.NONE),
+
+    /** A node's Windows cluster does not answer, or has not resumed it. */
+    WINDOWS_CLUSTER(Severity.WARNING, FaultRemedy.NONE),
+
+    /** The coordinator cannot read a record. */
+    UNREADABLE_RECORD(Severity.WARNING, FaultRemedy.UPGRADE),
+
+    /** A problem that only a newer coordinator knows, or the end of a list that is cut short. */
+    OTHER(Severity.WARNING, FaultRemedy.NONE);
+
+    private final Severity severity;
+    private final FaultRemedy usualRemedy;
+
+    FaultKind(Severity severity, FaultRemedy usualRemedy) {
+        this.severity = severity;
+        this.usualRemedy = usualRemedy;
+    }
+
+    public Severity severity() {
+        return severity;
+    }
+
+    FaultRemedy usualRemedy() {
+        return usualRemedy;
     }
 
     /** Whether VMs are down, or would not be restarted. */
     public boolean isCritical() {
-        return isCritical;
+        return severity == Severity.ERROR;
     }
 
     /** Whether a notification says when it is over. */
     public boolean hasEnd() {
         return this != MAINTENANCE_ENDED;
-    }
-
-    /** The name in metrics and notifications, such as {@code node_down}. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT);
-    }
-
-    /** Returns what the sentence is about, if it is of this kind. */
-    Optional<String> subjectOf(String sentence) {
-        Matcher matcher = beginning.matcher(sentence);
-        return matcher.lookingAt() ? Optional.of(matcher.group(1).strip()) : Optional.empty();
     }
 }

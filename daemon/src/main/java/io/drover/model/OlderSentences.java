@@ -14,6 +14,43 @@ import java.util.regex.Pattern;
 public final class OlderSentences {
     private static final String SAFE_MODE = "safe mode: the records are older than ";
 
+    /** The first that fits counts. A group in a pattern is the subject. */
+    private static final List<Beginning<FaultKind>> FAULTS = List.of(
+            new Beginning<>(
+                    FaultKind.NO_COORDINATOR, "(?:there is no coordinator|the coordination service does not answer)"),
+            new Beginning<>(FaultKind.NO_QUORUM, "there (?:is no quorum|are no voters)"),
+            new Beginning<>(FaultKind.QUORUM_AT_RISK, "\\d+ of \\d+ voters answer"),
+            new Beginning<>(FaultKind.QUORUM_FORCED, "the quorum is "),
+            new Beginning<>(FaultKind.DISARMED, "the cluster is disarmed"),
+            new Beginning<>(FaultKind.CLUSTER_STOPPED, "the cluster is stopped"),
+            new Beginning<>(FaultKind.FENCING_ON_HOLD, "fencing is on hold"),
+            new Beginning<>(FaultKind.CLOCK_SKEW, "the clock of node (\\S+) is "),
+            new Beginning<>(FaultKind.PATH_BROKEN, "the way from (\\S+ to \\S+ at \\S+) is broken"),
+            new Beginning<>(FaultKind.STORAGE_LOST, "storage (.+?) is not reached by "),
+            new Beginning<>(FaultKind.FENCING_DEVICE, "the fencing device of node (\\S+) "),
+            new Beginning<>(FaultKind.NO_COLD_START, "no VM would start after a power failure"),
+            new Beginning<>(FaultKind.NODE_TOO_OLD, "node (\\S+) is too old"),
+            new Beginning<>(FaultKind.NODE_AWAY, "node (\\S+) is away"),
+            new Beginning<>(FaultKind.NODE_DOWN, "node (\\S+) is (?:isolated|down)"),
+            new Beginning<>(FaultKind.NODE_QUARANTINED, "node (\\S+) is quarantined"),
+            new Beginning<>(FaultKind.DRAIN_FAILED, "node (\\S+) is .*drain failed"),
+            new Beginning<>(FaultKind.NODE_UNHEALTHY, "node (\\S+) is "),
+            new Beginning<>(FaultKind.NO_SPARE_ROOM, "the spare room is gone"),
+            new Beginning<>(FaultKind.RULE_BROKEN, "rule (.+?) does not hold"),
+            new Beginning<>(FaultKind.VM_DOWN, "VM (.+?) is (?:failed|off):"),
+            new Beginning<>(FaultKind.VM_KEPT, "VM (.+?) waits for its host"),
+            new Beginning<>(FaultKind.VM_UNMONITORED, "VM (.+?) is unmonitored:"),
+            new Beginning<>(FaultKind.VM_UNPROTECTED, "VM (.+?) is not protected:"),
+            new Beginning<>(FaultKind.VM_HUNG, "VM (.+?) is (?:silent|stalled):"),
+            new Beginning<>(FaultKind.VM_PAUSED, "VM (.+?) is (?:paused|saved)\\b"),
+            new Beginning<>(FaultKind.VM_UNSAFE, "VM (.+?) could not fail over:"),
+            new Beginning<>(FaultKind.VM_RESTARTED, "VM (.+?) runs again after a failure"),
+            new Beginning<>(FaultKind.MAINTENANCE_ENDED, "the maintenance run has (?:ended|stopped) at (\\S+)"),
+            new Beginning<>(FaultKind.WINDOWS_CLUSTER, "the Windows cluster of node (\\S+) "),
+            new Beginning<>(FaultKind.UNREADABLE_RECORD, "(.+?) is left alone, because "),
+            // Figures may change while the fault lasts, so the subject ends before them.
+            new Beginning<>(FaultKind.OTHER, "([^:\\d]{0,80})"));
+
     /** A group in a pattern is the VM's host. */
     private static final List<Beginning<EventKind>> EVENTS = List.of(
             new Beginning<>(EventKind.NODE_ISOLATED, "\\w+ -> Isolated"),
@@ -45,6 +82,23 @@ public final class OlderSentences {
     private record Recognized<T>(T meaning, String name) {}
 
     private OlderSentences() {}
+
+    /** Returns a problem or a piece of news with what its sentence tells. */
+    public static Fault fault(String sentence) {
+        Recognized<FaultKind> found = first(FAULTS, sentence).orElseThrow();
+        Fault fault = Fault.of(found.meaning(), found.name(), sentence);
+        if (sentence.startsWith("the cluster is disarmed (" + SAFE_MODE)) {
+            return fault.because(Cause.SAFE_MODE).withRemedy(FaultRemedy.RESTORE);
+        } else if (sentence.matches("and \\d+ more problems")) {
+            return Fault.of(FaultKind.OTHER, "", sentence).because(Cause.TOO_MANY);
+        } else if (sentence.contains(": drover node clear-faults " + found.name())
+                && fault.kind() != FaultKind.NODE_QUARANTINED) {
+            return fault.withRemedy(FaultRemedy.CLEAR_FAULTS);
+        } else if (sentence.startsWith("node " + found.name() + " is down")) {
+            return fault.because(Cause.HOST_DOWN).withRemedy(FaultRemedy.START_HOST);
+        }
+        return fault;
+    }
 
     /** Returns an event with what its sentence tells. Most have only the general kind of their topic. */
     public static Reason event(Severity severity, Topic topic, String subject, String text) {

@@ -19,6 +19,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -34,6 +36,7 @@ import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.ExplainVmResponse;
@@ -244,26 +247,21 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse stale(ClusterView view) {
-        GetStatusResponse answer = StatusResponses.of(view, key -> Optional.empty(), Validation.NONE)
-                .setCluster(cluster)
-                .setAnsweredBy(self.value())
-                .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
-                .clearProblems()
-                .addProblems("there is no coordinator: this is what is stored, nothing is decided now")
-                .build();
+        GetStatusResponse answer = withoutCoordinator(
+                StatusResponses.of(view, key -> Optional.empty(), Validation.NONE), FaultCatalog.noCoordinator());
         lastRead = answer;
         return answer;
     }
 
     private GetStatusResponse unread(Throwable failure) {
-        return lastRead.toBuilder()
-                .setCluster(cluster)
+        return withoutCoordinator(lastRead.toBuilder().setQuorate(false), FaultCatalog.recordsUnread(text(failure)));
+    }
+
+    private GetStatusResponse withoutCoordinator(GetStatusResponse.Builder status, Fault why) {
+        FaultMessages.setProblems(status, List.of(why));
+        return status.setCluster(cluster)
                 .setAnsweredBy(self.value())
                 .setHealth(ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR)
-                .setQuorate(false)
-                .clearProblems()
-                .addProblems("the coordination service does not answer (" + text(failure)
-                        + "): VMs that run keep running, nothing is decided, and what is shown may be old")
                 .build();
     }
 

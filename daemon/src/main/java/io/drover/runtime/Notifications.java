@@ -16,11 +16,13 @@ import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.metrics.DroverMetrics;
 import io.drover.model.EventKind;
+import io.drover.model.Fault;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -137,12 +139,12 @@ record Notifications(
     }
 
     @Override
-    public Optional<List<String>> problems() {
+    public Optional<List<Fault>> problems() {
         // Every page lists the problems, and the VMs are not needed.
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
         try {
             GetStatusResponse status = StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request);
-            return Optional.of(Stream.concat(status.getProblemsList().stream(), status.getNewsList().stream())
+            return Optional.of(Stream.concat(FaultMessages.problems(status), FaultMessages.news(status))
                     .toList());
         } catch (RequestException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();

@@ -9,6 +9,8 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.model.Cause;
 import io.drover.model.ClusterSettings;
 import io.drover.model.EventKind;
+import io.drover.model.FaultKind;
+import io.drover.model.FaultRemedy;
 import io.drover.model.Labelled;
 import io.drover.model.Limits;
 import io.drover.model.RefusalCode;
@@ -126,7 +128,8 @@ class DocumentsTest {
                 Programs should go by these labels in [JSON](json.md), metrics and notifications, because any sentence may be
                 reworded. A label never changes. A later release may add more, and give a closer one in place of a general one.
                 """);
-        for (Class<? extends Labelled> type : List.of(Cause.class, EventKind.class, RefusalCode.class)) {
+        for (Class<? extends Labelled> type :
+                List.of(FaultKind.class, FaultRemedy.class, Cause.class, EventKind.class, RefusalCode.class)) {
             String source =
                     Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
             text.append("\n## " + type.getSimpleName() + "\n\n| Label | Meaning |\n|---|---|\n");

@@ -49,6 +49,7 @@ record Selection(String view, String filter, String sort, int page) {
         GetStatusResponse.Builder shown =
                 whole.toBuilder().clearNodes().clearVms().clearOperations().clearOpenNodes();
         shown.clearProblems().addAllProblems(first(PROBLEMS, whole.getProblemsList().stream()));
+        shown.clearProblemDetails().addAllProblemDetails(first(PROBLEMS, whole.getProblemDetailsList().stream()));
         shown.clearToDo().addAllToDo(first(PROBLEMS, whole.getToDoList().stream()));
         shown.getSettingsBuilder().clearRules();
         tree.set("failovers", Failovers.of(whole));

@@ -49,8 +49,8 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
 
     private List<String> lines() {
         List<String> lines = Stream.concat(
-                        begun.stream().map(fault -> severity(fault).toUpperCase(Locale.ROOT) + ": " + fault.text()),
-                        over.stream().map(fault -> "OVER: " + fault.text()))
+                        begun.stream().map(fault -> severity(fault).toUpperCase(Locale.ROOT) + ": " + fault.line()),
+                        over.stream().map(fault -> "OVER: " + fault.line()))
                 .toList();
         return lines.isEmpty() ? List.of("TEST: notifications reach you") : lines;
     }

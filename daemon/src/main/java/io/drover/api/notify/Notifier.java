@@ -3,8 +3,10 @@ package io.drover.api.notify;
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.model.BackOff;
+import io.drover.model.Cause;
 import io.drover.model.EventKind;
 import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
 import io.drover.model.FaultKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
@@ -45,8 +47,8 @@ public final class Notifier {
 
         Instant now();
 
-        /** Returns the cluster's problems and news as the status words them; empty if there is no answer. */
-        Optional<List<String>> problems();
+        /** Returns the cluster's problems and news; empty if there is no answer. */
+        Optional<List<Fault>> problems();
 
         /** Whether the agent at this host:port answers. */
         boolean answers(String address);
@@ -93,7 +95,7 @@ public final class Notifier {
             tracker.clear();
         }
         if (rank >= 0 && rank <= STAND_INS) {
-            List<String> problems = agent.problems().orElseGet(() -> List.of("there is no coordinator that answers"));
+            List<Fault> problems = agent.problems().orElseGet(() -> List.of(FaultCatalog.coordinatorSilent()));
             send(news(problems, STAND_IN_AFTER.multipliedBy(rank)));
         }
     }
@@ -103,10 +105,7 @@ public final class Notifier {
             // The cluster is only being set up.
             return;
         }
-        News news = news(
-                List.of("the coordination service does not answer " + agent.self()
-                        + ": the cluster has lost its quorum, or this node is cut off"),
-                Duration.ZERO);
+        News news = news(List.of(FaultCatalog.cutOff(agent.self())), Duration.ZERO);
         boolean isNewcomer = agent.now().isBefore(newcomerUntil);
         boolean isLeftToAnother = !news.isEmpty()
                 && told.agents().stream()
@@ -120,11 +119,9 @@ public final class Notifier {
         }
     }
 
-    private News news(List<String> problems, Duration delay) {
-        List<Fault> faults = problems.stream().map(Fault::of).toList();
+    private News news(List<Fault> faults, Duration delay) {
         boolean isComplete = faults.stream()
-                .noneMatch(fault ->
-                        fault.kind() == FaultKind.NO_COORDINATOR || fault.text().matches("and \\d+ more problems"));
+                .noneMatch(fault -> fault.kind() == FaultKind.NO_COORDINATOR || fault.cause() == Cause.TOO_MANY);
         List<Fault> wanted = faults.stream()
                 .filter(fault -> fault.kind().isCritical() || !target.isCriticalOnly())
                 .toList();

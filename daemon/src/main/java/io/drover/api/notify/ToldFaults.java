@@ -3,6 +3,7 @@ package io.drover.api.notify;
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.coordination.NoticeBoard;
 import io.drover.model.Fault;
+import io.drover.model.OlderSentences;
 import io.drover.platform.files.PrivateFiles;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -20,7 +21,8 @@ import org.slf4j.LoggerFactory;
  * What one target has been told, and which agents tell it. Both are on the notice board. For outages of the board, a
  * file keeps the agents and what has been told meanwhile. Blocks; for one thread.
  *
- * <p>The board has one fault's text on each line. The file has a line with the agents, then the same.
+ * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless they would find the
+ * fault's kind and subject in that text, both follow after tabs. The file has a line with the agents, then the same.
  */
 public final class ToldFaults {
     private static final Logger LOG = LoggerFactory.getLogger(ToldFaults.class);
@@ -43,7 +45,7 @@ public final class ToldFaults {
                     .findFirst()
                     .filter(line -> !line.isEmpty())
                     .ifPresent(line -> agents = List.of(line.split(" ", -1)));
-            saved.lines().skip(1).map(Fault::of).forEach(fault -> unsharedBegun.put(fault.key(), fault));
+            saved.lines().skip(1).map(ToldFaults::fault).forEach(fault -> unsharedBegun.put(fault.key(), fault));
         } catch (IOException e) {
             LOG.debug("{} is not read", file, e);
         }
@@ -89,14 +91,26 @@ public final class ToldFaults {
 
     private Map<String, Fault> withUnshared(String text) {
         Map<String, Fault> faults = new TreeMap<>();
-        text.lines().map(Fault::of).forEach(fault -> faults.put(fault.key(), fault));
+        text.lines().map(ToldFaults::fault).forEach(fault -> faults.put(fault.key(), fault));
         faults.keySet().removeAll(unsharedOver);
         faults.putAll(unsharedBegun);
         return faults;
     }
 
     private static String lines(Map<String, Fault> faults) {
-        return faults.values().stream().map(fault -> fault.text() + "\n").collect(Collectors.joining());
+        return faults.values().stream().map(fault -> line(fault) + "\n").collect(Collectors.joining());
+    }
+
+    private static String line(Fault fault) {
+        boolean isRecognized = OlderSentences.fault(fault.line()).key().equals(fault.key());
+        return isRecognized
+                ? fault.line()
+                : String.join("\t", fault.line(), fault.kind().label(), fault.subject());
+    }
+
+    private static Fault fault(String line) {
+        String[] parts = line.split("\t", -1);
+        return parts.length < 3 ? OlderSentences.fault(line) : Fault.labelled(parts[1], parts[2], parts[0]);
     }
 
     private void save() {

@@ -98,6 +98,6 @@ final class WebhookCourier implements Courier {
                 .put("kind", fault.kind().label())
                 .put("subject", fault.subject())
                 .put("severity", Notification.severity(fault))
-                .put("text", fault.text()));
+                .put("text", fault.line()));
     }
 }

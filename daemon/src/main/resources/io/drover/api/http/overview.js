@@ -3,25 +3,37 @@ import { html, nothing } from "./lit-html.js";
 import { address, counted, mood, sentence, total, withCommand } from "./format.js";
 import * as actions from "./actions.js";
 
-/** The first pattern that matches a problem gives the way to it on this page. The advice comes from the cluster. */
-const WAYS = [
-  [/^node (\S+) is quarantined/, actions.clearQuarantine],
-  [/^node (\S+) is .*clear-faults/, actions.clearFaults],
-  [/^node (\S+) is .*drain failed/, () => html`<a href="#operations">What could not move</a>`],
-  [/^node (\S+) /, (node) => html`<a href=${address({ view: "timeline", node })}>History of ${node}</a>`],
-  [/^VM (.+?) is \w+: /, (name) => html`<a href=${address({ view: "vm", name })}>Open ${name}</a>`],
-  [/^VM (.+?) could not fail over/, () => html`<a href="#vms">All VMs</a>`],
-  [/^the cluster is disarmed/, actions.arm],
-  [/^rule /, () => html`<a href="#placement">The rules</a>`],
-  [/^the spare room/, () => html`<a href="#capacity">Capacity</a>`],
-];
+const hostHistory = (node) => html`<a href=${address({ view: "timeline", node })}>History of ${node}</a>`;
+const openVm = (name) => html`<a href=${address({ view: "vm", name })}>Open ${name}</a>`;
 
-function problem(text, toDo) {
-  const [pattern, way] = WAYS.find(([each]) => each.test(text)) ?? [];
+/** The button or link for a problem: by its remedy, or else by its kind. Each takes the problem's subject. */
+const BY_REMEDY = {
+  arm: actions.arm,
+  restore: actions.arm,
+  clear_quarantine: actions.clearQuarantine,
+  clear_faults: actions.clearFaults,
+};
+const BY_KIND = {
+  drain_failed: () => html`<a href="#operations">What could not move</a>`,
+  node_away: hostHistory,
+  node_down: hostHistory,
+  node_too_old: hostHistory,
+  node_unhealthy: hostHistory,
+  vm_down: openVm,
+  vm_hung: openVm,
+  vm_paused: openVm,
+  vm_unmonitored: openVm,
+  vm_unsafe: () => html`<a href="#vms">All VMs</a>`,
+  rule_broken: () => html`<a href="#placement">The rules</a>`,
+  no_spare_room: () => html`<a href="#capacity">Capacity</a>`,
+};
+
+function problem(text, toDo, { kind, subject, remedy }) {
+  const way = BY_REMEDY[remedy] ?? BY_KIND[kind];
   return html`
     <li>
       <span>${withCommand(sentence(text))} ${toDo ? html`<span class="advice">${withCommand("To do: " + toDo)}</span>` : nothing}</span>
-      ${way ? way(pattern.exec(text)[1]) : nothing}
+      ${way ? way(subject) : nothing}
     </li>`;
 }
 
@@ -47,7 +59,7 @@ export function overview(snapshot) {
       ${
         problems
           ? html`<ul id="problems">
-        ${status.problems.map((text, at) => problem(text, status.toDo[at]))}
+        ${status.problems.map((text, at) => problem(text, status.toDo[at], status.problemDetails[at]))}
         ${problems > status.problems.length ? html`<li>And ${problems - status.problems.length} more.</li>` : nothing}
       </ul>`
           : nothing

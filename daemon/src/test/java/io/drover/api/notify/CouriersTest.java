@@ -12,8 +12,8 @@ import io.drover.config.NotificationConfig.Encryption;
 import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
@@ -54,8 +54,10 @@ class CouriersTest {
             "prod",
             new NodeId("hv1"),
             Instant.parse("2030-01-01T00:00:00Z"),
-            List.of(Fault.of("the cluster is disarmed"), Fault.of("VM Büro is failed: x\r\nBcc: a@b")),
-            List.of(Fault.of("node hv2 is down")));
+            List.of(
+                    OlderSentences.fault("the cluster is disarmed"),
+                    OlderSentences.fault("VM Büro is failed: x\r\nBcc: a@b")),
+            List.of(OlderSentences.fault("node hv2 is down")));
     private static final String TITLE = "[prod] CRITICAL: VM Büro is failed: x  Bcc: a@b (and 2 more)";
 
     @TempDir

@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
+import io.drover.model.Fault;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.model.Reason;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -283,8 +285,8 @@ class NotifierTest {
         }
 
         @Override
-        public Optional<List<String>> problems() {
-            return Optional.of(problems);
+        public Optional<List<Fault>> problems() {
+            return Optional.of(problems.stream().map(OlderSentences::fault).toList());
         }
 
         @Override

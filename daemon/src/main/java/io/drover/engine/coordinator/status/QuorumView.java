@@ -146,7 +146,7 @@ public record QuorumView(
         return node.report().map(NodeReport::ensembleSize).orElse(0);
     }
 
-    private static List<NodeId> silent(List<Voter> voters) {
+    static List<NodeId> silent(List<Voter> voters) {
         return voters.stream().filter(voter -> !voter.alive()).map(Voter::node).toList();
     }
 }

@@ -3,6 +3,8 @@ package io.drover.engine.coordinator.health;
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DiskSpec;
 import io.drover.model.Fault;
@@ -46,6 +48,8 @@ abstract class HealthFixture {
     }
 
     List<String> faults() {
-        return problems().stream().map(problem -> Fault.of(problem).key()).toList();
+        return Diagnosis.of(cluster.view(), Validation.of(cluster.view()), vm -> Optional.empty()).problems().stream()
+                .map(Fault::key)
+                .toList();
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.ClusterModel;
@@ -8,18 +9,23 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
+import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.Fault;
+import io.drover.model.FaultKind;
+import io.drover.model.FaultRemedy;
 import io.drover.model.FeatureLevel;
 import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
 import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.model.Operation;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.model.VmFailure;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterPath;
 import java.time.Duration;
@@ -32,15 +38,33 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Metrics and notifications know problems by their wording, so a new wording must fail here. */
+/** Checks which problems the engine finds. */
 class FaultKindsTest extends AffinityRulesFixture {
     private final ClusterModel cluster =
             ClusterModel.of(3).running("vm1", "hv3", 4).ticks(2);
 
+    private Diagnosis diagnosis() {
+        return Diagnosis.of(cluster.view(), Validation.of(cluster.view()), vm -> Optional.empty());
+    }
+
     private List<String> faults() {
-        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getProblemsList().stream()
-                .map(problem -> Fault.of(problem).key())
-                .toList();
+        return diagnosis().problems().stream().map(Fault::key).toList();
+    }
+
+    @Test
+    void aLostNodeNamesItsCauseItsVmsAndItsRemedy() {
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> faults().contains("node_down/hv3"), Duration.ofMinutes(1));
+        assertThat(diagnosis().problems())
+                .extracting(Fault::key, Fault::nodes, Fault::vms, Fault::remedy)
+                .containsExactly(
+                        tuple("node_down/hv3", List.of(), List.of(new VmId("vm1")), FaultRemedy.CHECK_HOST),
+                        tuple("vm_unmonitored/vm1", List.of(new NodeId("hv3")), List.of(), FaultRemedy.EXPLAIN_VM));
+
+        cluster.ticks(30);
+        assertThat(diagnosis().problems())
+                .extracting(Fault::key, Fault::cause, Fault::vms, Fault::remedy)
+                .contains(tuple("node_down/hv3", Cause.HOST_DOWN, List.of(), FaultRemedy.START_HOST));
     }
 
     @Test
@@ -72,9 +96,7 @@ class FaultKindsTest extends AffinityRulesFixture {
     }
 
     private List<String> news() {
-        return StatusResponses.of(cluster.view(), key -> Optional.empty()).getNewsList().stream()
-                .map(news -> Fault.of(news).key())
-                .toList();
+        return diagnosis().news().stream().map(Fault::key).toList();
     }
 
     @Test
@@ -225,13 +247,14 @@ class FaultKindsTest extends AffinityRulesFixture {
             the moon is 3 days late                                | other/the moon is
             42                                                     | other/
             """)
-    void otherSentences(String sentence, String key) {
-        assertThat(Fault.of(sentence).key()).isEqualTo(key);
+    void sentencesOfOlderCoordinators(String sentence, String key) {
+        assertThat(OlderSentences.fault(sentence).key()).isEqualTo(key);
     }
 
     @Test
     void textIsOneShortLine() {
-        assertThat(Fault.of("a\r\nb\u001b" + "c".repeat(900)).text())
+        assertThat(Fault.of(FaultKind.OTHER, "", "a\r\nb\u001b" + "c".repeat(900))
+                        .line())
                 .startsWith("a  b c")
                 .hasSize(500);
     }

@@ -1,0 +1,86 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.Maintenance;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Function;
+
+/**
+ * What is wrong with the cluster now. It is healthy if there are no problems.
+ *
+ * @param conditions one for each VM of the view
+ * @param problems the cluster's first, then those of nodes, then those of VMs
+ * @param news what happened in the last ten minutes and does not count against health
+ */
+public record Diagnosis(
+        QuorumView quorum, Map<VmId, VmStates.Condition> conditions, List<Fault> problems, List<Fault> news) {
+    private static final Duration RECENT = Duration.ofMinutes(10);
+    private static final int CRASHES_MAX = 50;
+
+    /**
+     * Examines a view. Pure.
+     *
+     * @param validation may be a little older than the view
+     * @param since when a VM entered its state; empty if that was before this coordinator
+     */
+    public static Diagnosis of(ClusterView view, Validation validation, Function<VmId, Optional<Instant>> since) {
+        QuorumView quorum = QuorumView.of(view);
+        List<Fault> problems = new ArrayList<>(ClusterProblems.ofControl(view, quorum));
+        problems.addAll(ClusterProblems.ofPlacement(view));
+        view.nodes().values().forEach(node -> NodeProblems.of(node, view).ifPresent(problems::add));
+        problems.addAll(ClusterProblems.ofStorage(view));
+        problems.addAll(ClusterProblems.ofDevices(view));
+
+        VmStates states = new VmStates(view);
+        Map<VmId, VmStates.Condition> conditions = new HashMap<>();
+        List<Fault> news = new ArrayList<>();
+        for (VmRecord vm : view.vms().values()) {
+            VmStates.Condition condition = states.of(vm);
+            conditions.put(vm.id(), condition);
+            VmProblems.of(vm, condition, since.apply(vm.id()).orElse(view.since()), view)
+                    .ifPresent(problems::add);
+            if (condition.state() == VmState.RUNNING && news.size() < CRASHES_MAX) {
+                recentCrash(vm, view.now()).ifPresent(news::add);
+            }
+        }
+        problems.addAll(VmProblems.ofUnsafeVms(view, validation));
+        view.nodes()
+                .values()
+                .forEach(node -> NodeProblems.ofWindowsCluster(node, view).ifPresent(problems::add));
+        view.settings().maintenance().flatMap(run -> recentEnd(run, view.now())).ifPresent(news::add);
+        return new Diagnosis(quorum, Collections.unmodifiableMap(conditions), List.copyOf(problems), List.copyOf(news));
+    }
+
+    /** Returns the condition of a VM of the view. */
+    public VmStates.Condition condition(VmId vm) {
+        return Objects.requireNonNull(conditions.get(vm));
+    }
+
+    /** The loss of its node is no crash of a VM: it is told as the node's problem. */
+    private static Optional<Fault> recentCrash(VmRecord vm, Instant now) {
+        return vm.failures().stream()
+                .filter(failure -> !failure.isFailover() && failure.at().isAfter(now.minus(RECENT)))
+                .reduce((earlier, later) -> later)
+                .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
+    }
+
+    private static Optional<Fault> recentEnd(Maintenance run, Instant now) {
+        boolean isOver = run.runner().isEmpty() && !run.isPaused();
+        return run.changedAt()
+                .filter(at -> isOver && at.isAfter(now.minus(RECENT)))
+                .map(at -> FaultCatalog.maintenanceEnded(run, at));
+    }
+}

@@ -1,0 +1,85 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostHealth;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainStatus;
+import io.drover.model.FencingState;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeState;
+import io.drover.model.Operation;
+import io.drover.model.OperationState;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+
+/** Says what is wrong with a node and what is being done there. Pure. */
+public final class NodeMessages {
+    private NodeMessages() {}
+
+    /** Returns nothing if there is nothing to say. */
+    public static String of(NodeView node, NodeState state, ClusterView view) {
+        List<String> parts = new ArrayList<>();
+        switch (state) {
+            case ISOLATED -> parts.add(NodeStates.isolated(node, view));
+            case JOINING ->
+                parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
+            case DOWN -> parts.add(down(node.record()));
+            case QUARANTINED ->
+                parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
+                        + node.record()
+                                .quarantinedUntil()
+                                .map(until ->
+                                        until.truncatedTo(ChronoUnit.SECONDS).toString())
+                                .orElse("it is cleared"));
+            case UP, PAUSED -> {}
+        }
+        HostHealth.worst(node, view)
+                .ifPresent(probe -> parts.add("probe " + probe.name() + " "
+                        + probe.level().name().toLowerCase(Locale.ROOT) + ": " + probe.evidence()));
+        HostHealth.whySpared(node, view).ifPresent(parts::add);
+        if (!node.record().openFaults().isEmpty()) {
+            parts.add("after the repair: drover node clear-faults " + node.id());
+        }
+        NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
+        view.operations().values().stream()
+                .filter(operation -> operation.state() == OperationState.RUNNING
+                        && operation.node().equals(Optional.of(node.id())))
+                .map(NodeMessages::progress)
+                .forEach(parts::add);
+        if (node.record().drainStatus() == DrainStatus.FAILED) {
+            parts.add("drain failed: "
+                    + node.record()
+                            .drainOperation()
+                            .flatMap(id -> Optional.ofNullable(view.operations().get(id)))
+                            .map(Operation::message)
+                            .orElse("see drover op list"));
+        }
+        return String.join("; ", parts);
+    }
+
+    private static String down(NodeRecord node) {
+        if (node.incarnation() == 0) {
+            return "it has never joined";
+        }
+        return node.fencing() == FencingState.LEFT ? "it was shut down" : "it failed, and runs no VMs";
+    }
+
+    /** Describes an operation's progress. */
+    private static String progress(Operation operation) {
+        long done = operation.steps().stream()
+                .filter(step -> step.state().isFinal())
+                .count();
+        String waits = operation.steps().stream()
+                .filter(step -> !step.state().isFinal() && !step.message().isEmpty())
+                .map(step -> step.vm() + " " + step.message())
+                .findFirst()
+                .map(text -> " (" + text + ")")
+                .orElse("");
+        return operation.kind().name().toLowerCase(Locale.ROOT) + " " + operation.id() + ": " + done + " of "
+                + operation.steps().size() + " VMs" + waits;
+    }
+}

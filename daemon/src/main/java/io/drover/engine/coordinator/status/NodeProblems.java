@@ -1,0 +1,104 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostHealth;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Cause;
+import io.drover.model.DrainStatus;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.FaultKind;
+import io.drover.model.FaultRemedy;
+import io.drover.model.FencingState;
+import io.drover.model.HealthLevel;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
+import io.drover.model.NodeState;
+import io.drover.model.VmRecord;
+import io.drover.model.WindowsCluster;
+import io.drover.model.WindowsMembership;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the problem of a node. Pure. */
+final class NodeProblems {
+    private NodeProblems() {}
+
+    static Optional<Fault> of(NodeView node, ClusterView view) {
+        NodeState state = NodeStates.of(node, view);
+        return plannedAbsence(node.record(), state, view)
+                .or(() -> trouble(node, state, view))
+                .map(fault -> fault.affecting(
+                        List.of(),
+                        view.vms().on(node.id()).stream().map(VmRecord::id).toList()));
+    }
+
+    /** A node that was drained and runs no VM may go away without anybody being woken. */
+    private static Optional<Fault> plannedAbsence(NodeRecord node, NodeState state, ClusterView view) {
+        boolean isDrained = node.mode() == NodeMode.PAUSED && node.drainStatus() == DrainStatus.COMPLETED;
+        boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
+                && (isDrained || view.clusterStop().isPresent())
+                && view.vms().on(node.id()).stream().allMatch(VmRecord::isParked);
+        return isAway ? Optional.of(FaultCatalog.nodeAway(node, isDrained)) : Optional.empty();
+    }
+
+    private static Optional<Fault> trouble(NodeView node, NodeState state, ClusterView view) {
+        Cause cause = cause(node, state, view);
+        boolean hasFailedDrain = node.record().drainStatus() == DrainStatus.FAILED;
+        if (cause == Cause.NONE && !hasFailedDrain) {
+            return Optional.empty();
+        }
+        FaultKind kind = switch (state) {
+            case DOWN, ISOLATED -> FaultKind.NODE_DOWN;
+            case QUARANTINED -> FaultKind.NODE_QUARANTINED;
+            case UP, PAUSED, JOINING -> hasFailedDrain ? FaultKind.DRAIN_FAILED : FaultKind.NODE_UNHEALTHY;
+        };
+        Fault fault = FaultCatalog.ofNode(kind, node.id(), state, NodeMessages.of(node, state, view))
+                .because(cause);
+        if (!node.record().openFaults().isEmpty() && state != NodeState.QUARANTINED) {
+            return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS));
+        }
+        return Optional.of(state == NodeState.DOWN ? fault.withRemedy(FaultRemedy.START_HOST) : fault);
+    }
+
+    private static Cause cause(NodeView node, NodeState state, ClusterView view) {
+        return switch (state) {
+            case DOWN -> Cause.HOST_DOWN;
+            case ISOLATED ->
+                node.record().fencing() == FencingState.FENCING ? Cause.FENCING : Cause.HOST_OUT_OF_CONTACT;
+            case QUARANTINED -> Cause.REPEATED_FAILURES;
+            case UP, PAUSED, JOINING -> ailment(node, view);
+        };
+    }
+
+    private static Cause ailment(NodeView node, ClusterView view) {
+        if (NodeStates.isHeard(node, view.now()) && HostHealth.of(node, view) != HealthLevel.HEALTHY) {
+            return node.record().openFaults().isEmpty() ? Cause.FAILING_PROBE : Cause.HARDWARE_FAULT;
+        } else if (NodeStates.leaseless(node, view).compareTo(NodeStates.SILENCE) >= 0) {
+            return Cause.NO_LEASE;
+        }
+        return NodeStates.byItsReport(node).isPresent() ? Cause.DECLINES_VMS : Cause.NONE;
+    }
+
+    /** Returns what is wrong between a node and the Windows cluster that it also belongs to. */
+    static Optional<Fault> ofWindowsCluster(NodeView node, ClusterView view) {
+        return node.report()
+                .flatMap(NodeReport::windows)
+                .filter(unused -> NodeStates.isHeard(node, view.now()))
+                .flatMap(windows -> ofMembership(node.record(), windows));
+    }
+
+    private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {
+        WindowsCluster cluster = windows.cluster();
+        if (!cluster.trouble().isEmpty()) {
+            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble()));
+        }
+        return windows.obeyed()
+                .filter(order ->
+                        order.failback().isPresent() && !windows.refusal().isEmpty())
+                .filter(unused -> node.windowsPause().isPresent())
+                .map(order -> FaultCatalog.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
+    }
+}

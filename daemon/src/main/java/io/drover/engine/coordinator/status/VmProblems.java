@@ -1,0 +1,116 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.health.GuestResets;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.Care;
+import io.drover.model.Cause;
+import io.drover.model.DesiredState;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.FaultKind;
+import io.drover.model.FaultRemedy;
+import io.drover.model.GuestReport;
+import io.drover.model.NodeId;
+import io.drover.model.Phase;
+import io.drover.model.Vitals;
+import io.drover.model.VmRecord;
+import io.drover.model.VmState;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Finds the problems of VMs. Pure. */
+final class VmProblems {
+    /** A VM that is not running this long after its start began is stuck. */
+    private static final Duration LONG_START = Duration.ofSeconds(30);
+
+    private VmProblems() {}
+
+    /** Returns the problem of a VM that has been in its state since a time. */
+    static Optional<Fault> of(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
+        return ofRecord(vm, condition, view)
+                .or(() -> ofGuest(vm, condition, since, view))
+                .map(fault -> fault.affecting(vm.phase().node().stream().toList(), List.of()));
+    }
+
+    private static Optional<Fault> ofRecord(VmRecord vm, VmStates.Condition condition, ClusterView view) {
+        VmState state = condition.state();
+        boolean isWanted = vm.desired() == DesiredState.RUNNING;
+        boolean waits = state == VmState.OFF && isWanted;
+        if (waits && view.clusterStop().isPresent()) {
+            return Optional.empty();
+        }
+        Optional<NodeId> host = waits || state == VmState.SAVED ? ShutdownRules.keptFor(view, vm) : Optional.empty();
+        if (host.isPresent()) {
+            return Optional.of(FaultCatalog.vmKept(vm.id(), host.get()));
+        } else if (state == VmState.FAILED || waits) {
+            return Optional.of(fault(FaultKind.VM_DOWN, vm, condition));
+        } else if (state == VmState.UNMONITORED) {
+            Fault fault = fault(FaultKind.VM_UNMONITORED, vm, condition);
+            return Optional.of(fault.cause() == Cause.HOST_DOWN ? fault.withRemedy(FaultRemedy.CONFIRM_DEAD) : fault);
+        }
+        boolean lacksCare = vm.spec().care() == Care.PROTECTED && !vm.spec().isProtected();
+        return lacksCare && isWanted ? Optional.of(FaultCatalog.vmUnprotected(vm.spec())) : Optional.empty();
+    }
+
+    /** Returns the problem of a VM that is wanted and has a host, but does not execute or answer. */
+    private static Optional<Fault> ofGuest(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
+        if (!(vm.phase() instanceof Phase.Placed placed) || vm.desired() != DesiredState.RUNNING) {
+            return Optional.empty();
+        }
+        Vitals vitals = Reports.guest(view, vm.id(), placed.owner())
+                .map(GuestReport::vitals)
+                .orElse(Vitals.UNKNOWN);
+        if (vitals == Vitals.SILENT) {
+            return Optional.of(FaultCatalog.vmSilent(vm.spec(), condition.message(), GuestResets.hindrance(view, vm)));
+        } else if (vitals == Vitals.STALLED) {
+            boolean isTold = view.node(placed.owner())
+                    .flatMap(node -> node.abilities().lostShare(vm.spec()))
+                    .isPresent();
+            return isTold ? Optional.empty() : Optional.of(FaultCatalog.vmStalled(vm.id(), condition.message()));
+        }
+        boolean lasts = since.plus(LONG_START).isBefore(view.now());
+        VmState state = condition.state();
+        if (state == VmState.STARTING && lasts) {
+            return Optional.of(FaultCatalog.vmStuckInStart(vm.id(), condition.message()));
+        }
+        boolean standsStill = (state == VmState.PAUSED || state == VmState.SAVED)
+                && vm.stopRequest().isEmpty();
+        // A move pauses or saves a guest for a moment.
+        return standsStill && (lasts || hasNoRunningOperation(view))
+                ? Optional.of(fault(FaultKind.VM_PAUSED, vm, condition))
+                : Optional.empty();
+    }
+
+    private static Fault fault(FaultKind kind, VmRecord vm, VmStates.Condition condition) {
+        return FaultCatalog.ofVm(kind, vm.id(), condition.state(), condition.message())
+                .because(condition.cause());
+    }
+
+    private static boolean hasNoRunningOperation(ClusterView view) {
+        return view.operations().values().stream()
+                .allMatch(operation -> operation.state().isFinal());
+    }
+
+    /**
+     * Returns the VMs that could not fail over for want of something. While a host is away or VMs are moving, that is
+     * expected, and the cause is told by itself.
+     */
+    static List<Fault> ofUnsafeVms(ClusterView view, Validation validation) {
+        boolean isAtRest = view.nodes().values().stream()
+                        .allMatch(node -> node.record().witness()
+                                || NodeStates.closed(node, view).isEmpty())
+                && view.findings().health().lostSince().isEmpty()
+                && hasNoRunningOperation(view);
+        return validation.failovers().entrySet().stream()
+                .filter(vm -> isAtRest && vm.getValue().finding() == Validation.Finding.HOSTS_LACK)
+                .sorted(Map.Entry.comparingByKey())
+                .map(vm -> FaultCatalog.vmUnsafe(vm.getKey(), vm.getValue().why()))
+                .toList();
+    }
+}

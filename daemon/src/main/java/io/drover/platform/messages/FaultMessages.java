@@ -1,0 +1,97 @@
+package io.drover.platform.messages;
+
+import io.drover.model.Cause;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.FaultRemedy;
+import io.drover.model.Labelled;
+import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
+import io.drover.model.VmId;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.GetStatusResponseOrBuilder;
+import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.StatusProblem;
+import java.util.List;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Writes and reads the problems and news of a status. Sentences, values and advice are lists of the same order. Pure. */
+public final class FaultMessages {
+    private static final int AFFECTED_MAX = 100;
+
+    private FaultMessages() {}
+
+    /** Replaces the problems of a status. */
+    public static void setProblems(GetStatusResponse.Builder status, List<Fault> problems) {
+        status.clearProblems().clearProblemDetails().clearToDo();
+        problems.forEach(fault -> status.addProblems(fault.text())
+                .addProblemDetails(toProto(fault))
+                .addToDo(FaultCatalog.toDo(fault)));
+    }
+
+    /** Replaces the news of a status. */
+    public static void setNews(GetStatusResponse.Builder status, List<Fault> news) {
+        status.clearNews().clearNewsDetails();
+        news.forEach(fault -> status.addNews(fault.text()).addNewsDetails(toProto(fault)));
+    }
+
+    /** Returns the problems that a coordinator of any release has listed. */
+    public static Stream<Fault> problems(GetStatusResponseOrBuilder status) {
+        return read(status.getProblemsList(), status.getProblemDetailsList());
+    }
+
+    /** Returns the news that a coordinator of any release has listed. */
+    public static Stream<Fault> news(GetStatusResponseOrBuilder status) {
+        return read(status.getNewsList(), status.getNewsDetailsList());
+    }
+
+    /** Adds the values and the advice to the status of an older coordinator, so that no client needs its sentences. */
+    public static GetStatusResponse completed(GetStatusResponse status) {
+        if (status.getProblemDetailsCount() == status.getProblemsCount()
+                && status.getNewsDetailsCount() == status.getNewsCount()) {
+            return status;
+        }
+        GetStatusResponse.Builder completed = status.toBuilder();
+        setProblems(completed, problems(status).toList());
+        setNews(completed, news(status).toList());
+        return completed.build();
+    }
+
+    private static Stream<Fault> read(List<String> texts, List<StatusProblem> details) {
+        return details.size() == texts.size()
+                ? IntStream.range(0, texts.size()).mapToObj(at -> fromProto(details.get(at), texts.get(at)))
+                : texts.stream().map(OlderSentences::fault);
+    }
+
+    private static StatusProblem toProto(Fault fault) {
+        Severity severity = switch (fault.kind().severity()) {
+            case INFO -> Severity.SEVERITY_INFO;
+            case WARNING -> Severity.SEVERITY_WARNING;
+            case ERROR -> Severity.SEVERITY_ERROR;
+        };
+        return StatusProblem.newBuilder()
+                .setKind(fault.kind().label())
+                .setSeverity(severity)
+                .setSubject(fault.subject())
+                .setCause(fault.cause().label())
+                .addAllNodes(names(fault.nodes()))
+                .addAllVms(names(fault.vms()))
+                .setRemedy(fault.remedy().label())
+                .build();
+    }
+
+    private static List<String> names(List<?> affected) {
+        return affected.stream().limit(AFFECTED_MAX).map(Object::toString).toList();
+    }
+
+    private static Fault fromProto(StatusProblem message, String text) {
+        return Fault.labelled(message.getKind(), message.getSubject(), text)
+                .because(Labelled.find(Cause.class, message.getCause()).orElse(Cause.NONE))
+                .affecting(
+                        message.getNodesList().stream().map(NodeId::new).toList(),
+                        message.getVmsList().stream().map(VmId::new).toList())
+                .withRemedy(
+                        Labelled.find(FaultRemedy.class, message.getRemedy()).orElse(FaultRemedy.NONE));
+    }
+}
