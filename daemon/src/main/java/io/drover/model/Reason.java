@@ -45,11 +45,6 @@ public record Reason(
                 Optional.empty());
     }
 
-    /** Creates a reason for a caller that does not name its kind yet. */
-    public static Reason of(Severity severity, Topic topic, Object subject, String text) {
-        return OlderSentences.event(severity, topic, subject.toString(), text);
-    }
-
     public Topic topic() {
         return kind.topic();
     }

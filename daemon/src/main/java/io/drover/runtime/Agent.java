@@ -5,6 +5,7 @@ import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
 import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
+import io.drover.api.StateWatch;
 import io.drover.api.events.EventJournal;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
@@ -186,7 +187,7 @@ final class Agent implements AutoCloseable {
                 config.node(),
                 loop,
                 node.node(),
-                new StateWatch(reasons),
+                new StateWatch(reasons::tell),
                 coordination.records(),
                 channels::to);
         ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));

@@ -4,6 +4,7 @@ import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
 import io.drover.api.Discoveries;
+import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
 import io.drover.api.access.TlsProbe;
 import io.drover.coordination.RecordKey;

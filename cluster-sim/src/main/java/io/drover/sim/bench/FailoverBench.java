@@ -3,6 +3,7 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import io.drover.cli.shell.Durations;
+import io.drover.model.EventKind;
 import io.drover.model.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.platform.messages.Times;
@@ -315,8 +316,8 @@ final class FailoverBench extends Bench {
             RawFile figures)
             throws IOException {
         List<Event> events = lab.events();
-        double suspected = since(at, events, dies, "is suspected and being fenced");
-        double fenced = since(at, events, dies, "is fenced: ");
+        double suspected = since(at, events, dies, EventKind.FENCING);
+        double fenced = since(at, events, dies, EventKind.NODE_FENCED);
         GetStatusResponse status = lab.awaitStatus("somebody coordinates", unused -> true);
         double takeover = millis(at, status.getCoordinatorSince());
         double first = back.get(0);
@@ -343,25 +344,25 @@ final class FailoverBench extends Bench {
                 .put("start_ms", first - fenced)
                 .put("first_ms", first)
                 .put("last_ms", last);
-        figures.write(line.put("why", text(at, events, dies, "is suspected and being fenced"))
-                .put("proof", text(at, events, dies, "is fenced: ")));
+        figures.write(line.put("why", text(at, events, dies, EventKind.FENCING))
+                .put("proof", text(at, events, dies, EventKind.NODE_FENCED)));
     }
 
-    private static double since(Instant at, List<Event> events, String node, String text) throws IOException {
-        return millis(at, event(at, events, node, text).getAt());
+    private static double since(Instant at, List<Event> events, String node, EventKind kind) throws IOException {
+        return millis(at, event(at, events, node, kind).getAt());
     }
 
-    private static String text(Instant at, List<Event> events, String node, String text) throws IOException {
-        return event(at, events, node, text).getText();
+    private static String text(Instant at, List<Event> events, String node, EventKind kind) throws IOException {
+        return event(at, events, node, kind).getText();
     }
 
-    private static Event event(Instant at, List<Event> events, String node, String text) throws IOException {
+    private static Event event(Instant at, List<Event> events, String node, EventKind kind) throws IOException {
         return events.stream()
                 .filter(event ->
-                        event.getSubject().equals(node) && event.getText().startsWith(text))
+                        event.getSubject().equals(node) && event.getKind().equals(kind.label()))
                 .filter(event -> millis(at, event.getAt()) > 0)
                 .findFirst()
-                .orElseThrow(() -> new IOException("no event says that " + node + " " + text));
+                .orElseThrow(() -> new IOException(node + " has no event of the kind " + kind.label()));
     }
 
     private static double millis(Instant from, Timestamp to) {

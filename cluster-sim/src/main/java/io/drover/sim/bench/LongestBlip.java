@@ -1,17 +1,23 @@
 package io.drover.sim.bench;
 
+import io.drover.model.EventKind;
 import io.drover.model.TimeOrder;
 import io.drover.sim.lab.GuestLedger;
 import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.Waits;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Finds the longest outage of one host that none of its guests notices, by trying longer and longer ones. */
 record LongestBlip(LabCluster lab, GuestLedger ledger, List<String> vms) {
+    private static final Set<String> NOTICED = Set.of(
+            EventKind.VM_PAUSED_FOR_LEASE.label(),
+            EventKind.VM_RESUMED.label(),
+            EventKind.VM_TURNED_OFF_FOR_LEASE.label());
     private static final Duration STEP = Duration.ofMillis(250);
 
     /** After an outage, a node may take this long to act on it. */
@@ -55,8 +61,7 @@ record LongestBlip(LabCluster lab, GuestLedger ledger, List<String> vms) {
     private long interruptions() {
         return vms.stream().mapToLong(ledger::restarts).sum()
                 + lab.events().stream()
-                        .filter(event -> vms.contains(event.getSubject())
-                                && event.getText().matches("is (paused|resumed|turned off) .*"))
+                        .filter(event -> vms.contains(event.getSubject()) && NOTICED.contains(event.getKind()))
                         .count();
     }
 }

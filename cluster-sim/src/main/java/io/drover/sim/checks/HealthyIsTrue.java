@@ -64,15 +64,12 @@ final class HealthyIsTrue extends Invariant {
         return cluster.coordinator()
                 .filter(agent -> agent.machine().agent().isResponsive())
                 .flatMap(agent -> agent.node().seat().view())
-                .filter(view -> status.isHealthy(view, key -> since(key, view, now)))
+                .filter(view -> status.isHealthy(view, vm -> since(vm, view, now)))
                 .isPresent();
     }
 
     /** Stands in for an agent's memory of when each state began. */
-    private Optional<Instant> since(String key, ClusterView view, long now) {
-        return idleSince.entrySet().stream()
-                .filter(vm -> key.equals("vm/" + vm.getKey()))
-                .findFirst()
-                .map(vm -> view.now().minusNanos(now - vm.getValue()));
+    private Optional<Instant> since(VmId vm, ClusterView view, long now) {
+        return Optional.ofNullable(idleSince.get(vm)).map(at -> view.now().minusNanos(now - at));
     }
 }

@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import io.drover.coordination.codec.VmCodec;
 import io.drover.model.ClusterSettings;
+import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -280,7 +281,7 @@ final class LabPlay {
 
     private Result result() {
         lab.events().stream()
-                .filter(event -> event.getText().startsWith("is fenced: "))
+                .filter(event -> event.getKind().equals(EventKind.NODE_FENCED.label()))
                 .forEach(event -> fenced.add(new NodeId(event.getSubject())));
         SortedMap<VmId, Result.OfVm> vms = vms();
         List<String> broken = new ArrayList<>(broken());

@@ -1,8 +1,8 @@
 package io.drover.sim.scenario;
 
-import io.drover.api.StatusResponses;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -79,7 +79,7 @@ public final class Play {
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         checks.watch((view, since) ->
-                StatusResponses.of(view, since, Validation.NONE).getProblemsCount() == 0);
+                Diagnosis.of(view, Validation.NONE, since).problems().isEmpty());
         this.stage = new Stage(cluster);
         this.hasOutsider = scenario.timeline().stream()
                 .flatMap(moment -> moment.acts().stream())
@@ -131,6 +131,10 @@ public final class Play {
     /** Returns the virtual time, in nanoseconds. */
     public long now() {
         return kernel.now();
+    }
+
+    public SimCluster cluster() {
+        return cluster;
     }
 
     public Journal journal() {

@@ -46,7 +46,7 @@ public final class SimAgent {
         this.machine = machine;
         NodeId self = machine.id();
         Program program = machine.agent();
-        Log log = new JournalLog(cluster.world().journal(), self.value());
+        Log log = new JournalLog(cluster.world().journal(), self.value(), reason -> cluster.record(self, reason));
         AgentGuests guests = new AgentGuests(cluster, machine);
         AgentCalls calls = new AgentCalls(cluster, self, program);
         this.store = new AgentStore(cluster, machine, guests);

@@ -10,11 +10,13 @@ import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.Reason;
 import io.drover.model.VmId;
 import io.drover.node.Folder;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.World;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
@@ -28,6 +30,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -40,6 +43,7 @@ public final class SimCluster {
     private final ClusterPlan plan;
     private final Defects defects;
     private final World world;
+    private final List<BiConsumer<NodeId, Reason>> eventListeners = new ArrayList<>();
     private final Ledger ledger;
     private final Set<NodeId> stopping = new HashSet<>();
     private final Map<NodeId, SimAgent> agents = new TreeMap<>();
@@ -186,6 +190,15 @@ public final class SimCluster {
 
     public World world() {
         return world;
+    }
+
+    /** Passes on each event that an agent records from now on, with its node. */
+    public void onEvent(BiConsumer<NodeId, Reason> listener) {
+        eventListeners.add(listener);
+    }
+
+    void record(NodeId origin, Reason reason) {
+        eventListeners.forEach(listener -> listener.accept(origin, reason));
     }
 
     /** Returns the ground truth about the VMs. */

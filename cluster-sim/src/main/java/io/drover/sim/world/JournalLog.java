@@ -3,6 +3,7 @@ package io.drover.sim.world;
 import io.drover.model.Reason;
 import io.drover.node.port.Log;
 import io.drover.sim.kernel.Journal;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /**
@@ -10,9 +11,10 @@ import java.util.function.Supplier;
  *
  * @param who the process name
  */
-public record JournalLog(Journal journal, String who) implements Log {
+public record JournalLog(Journal journal, String who, Consumer<Reason> events) implements Log {
     @Override
     public void tell(Reason reason) {
+        events.accept(reason);
         if (journal.isKept()) {
             journal.note("[" + who + "] " + reason.subject() + " " + reason.text());
         }

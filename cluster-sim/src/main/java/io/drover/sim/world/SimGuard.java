@@ -43,7 +43,7 @@ final class SimGuard implements AsyncRestraint {
             return;
         }
         program.start();
-        JournalLog log = new JournalLog(journal, "guard of " + machine.id());
+        JournalLog log = new JournalLog(journal, "guard of " + machine.id(), reason -> {});
         Guard guard =
                 new Guard(new VirtualLoop(program), machine.page(), this, Watchdog.NONE, Duration.ZERO, VERSION, log);
         guard.start(LOOK_EVERY);

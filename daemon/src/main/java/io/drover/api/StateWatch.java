@@ -1,4 +1,4 @@
-package io.drover.runtime;
+package io.drover.api;
 
 import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStateChanges;
@@ -15,19 +15,19 @@ import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.runtime.process.Reasons;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 
 /**
  * Detects node and VM state changes, logs the reason once, and remembers when they happened. The coordinator uses it on
  * the event loop, but any thread may call {@link #since}.
  */
-final class StateWatch {
-    private final Reasons reasons;
+public final class StateWatch {
+    private final Consumer<Reason> events;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
     private VmStateChanges changes = new VmStateChanges();
     private HealthFindings found = HealthFindings.NONE;
@@ -35,12 +35,12 @@ final class StateWatch {
     /** Whether the next view may still show states that began under an earlier coordinator. */
     private boolean isInheriting = true;
 
-    StateWatch(Reasons reasons) {
-        this.reasons = reasons;
+    public StateWatch(Consumer<Reason> events) {
+        this.events = events;
     }
 
     /** Compares a view with the previous one. */
-    void look(ClusterView view) {
+    public void look(ClusterView view) {
         Optional<Instant> now = isInheriting && view.epoch() > 1 ? Optional.empty() : Optional.of(view.now());
         isInheriting &= NodeStates.isSettling(view);
         for (NodeView node : view.nodes().values()) {
@@ -48,12 +48,12 @@ final class StateWatch {
             // A proof is news whenever it comes; a first report is not.
             boolean isProvedNow = state == NodeState.DOWN && seen.containsKey("node/" + node.id());
             note("node/" + node.id(), state.name(), isProvedNow ? Optional.of(view.now()) : now)
-                    .ifPresent(before -> reasons.tell(changed(node, state, before, view)));
+                    .ifPresent(before -> events.accept(changed(node, state, before, view)));
             HealthLevel health = HostHealth.of(node, view);
             note("health/" + node.id(), health.name(), now)
-                    .ifPresent(before -> reasons.tell(changed(node, health, before, view)));
+                    .ifPresent(before -> events.accept(changed(node, health, before, view)));
         }
-        HealthChanges.between(found, view).forEach(reasons::tell);
+        HealthChanges.between(found, view).forEach(events);
         found = view.findings().health();
         VmStates states = new VmStates(view);
         for (VmId id : changes.next(view)) {
@@ -67,12 +67,12 @@ final class StateWatch {
     }
 
     /** Returns when the subject entered its current state; empty if this coordinator found it so. */
-    Optional<Instant> since(String key) {
+    public Optional<Instant> since(String key) {
         return Optional.ofNullable(seen.get(key)).flatMap(Seen::since);
     }
 
     /** Forgets everything, so that the next coordinator's first view does not count as a change. */
-    void clear() {
+    public void clear() {
         seen.clear();
         isInheriting = true;
         found = HealthFindings.NONE;
