@@ -50,6 +50,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new MemoryFits(cluster, report));
         invariants.add(new OneVoterAtATime(cluster, report));
         invariants.add(new VotersAreTold(cluster, report));
+        invariants.add(new OldVotersAreDone(cluster, report));
         invariants.add(new NothingInVain(cluster, report));
         invariants.add(new SpareRoomIsKept(cluster, report));
         invariants.add(new StartsInOrder(cluster, executions, report));

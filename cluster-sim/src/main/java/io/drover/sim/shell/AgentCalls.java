@@ -54,6 +54,7 @@ final class AgentCalls implements VoterCalls, ReportLine {
     @Override
     public CompletionStage<Renewed> renew(String address, Request request, Duration expected) {
         long version = defects.has(Defect.COUNT_BY_OLD_VOTERS) ? Long.MAX_VALUE : request.votersVersion();
+        long askedAt = cluster.world().kernel().now();
         Request sent = new Request(
                 request.node(),
                 request.incarnation(),
@@ -79,7 +80,13 @@ final class AgentCalls implements VoterCalls, ReportLine {
                                                 .furtherAddresses(
                                                         other.machine().id()),
                                         other.lease().keeper().furtherPaths()))),
-                        (Renewed renewed) -> answer.complete(sabotaged(renewed)));
+                        (Renewed renewed) -> {
+                            Renewed taken = sabotaged(renewed);
+                            if (taken.granted()) {
+                                cluster.network().granted(self, address, request.votersVersion(), askedAt);
+                            }
+                            answer.complete(taken);
+                        });
         return defects.isEmpty() ? answer : sabotaged(address + request.incarnation(), answer);
     }
 

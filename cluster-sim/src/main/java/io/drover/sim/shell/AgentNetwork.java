@@ -19,6 +19,7 @@ public final class AgentNetwork {
     private final Map<String, NodeId> nodesAt = new HashMap<>();
     private final Set<NodeId> withLostRenewals = new HashSet<>();
     private boolean isInstant;
+    private Consumer<Grant> onGrant = grant -> {};
     private final SimCluster cluster;
 
     /** Says whether a message gets from one host to another, by their numbers. */
@@ -26,8 +27,25 @@ public final class AgentNetwork {
         boolean isOpen(int from, int to);
     }
 
+    /**
+     * A promise of another host that has reached a node.
+     *
+     * @param votersVersion the voter set by which the node counted when it asked
+     * @param askedAt when it asked, in virtual nanoseconds
+     */
+    public record Grant(NodeId node, NodeId voter, long votersVersion, long askedAt) {}
+
     AgentNetwork(SimCluster cluster) {
         this.cluster = cluster;
+    }
+
+    /** Sets the listener for promises, replacing the previous one. */
+    public void onGrant(Consumer<Grant> listener) {
+        onGrant = listener;
+    }
+
+    void granted(NodeId node, String address, long votersVersion, long askedAt) {
+        onGrant.accept(new Grant(node, nodeAt(address).orElseThrow(), votersVersion, askedAt));
     }
 
     void add(NodeId node) {

@@ -25,6 +25,7 @@ class DefectsTest {
                 "REVOCATION_IGNORED",
                 "VOTERS_COUNT_UNTOLD",
                 "VOTERS_CHANGE_AT_ONCE",
+                "COUNT_BY_OLD_VOTERS",
                 "LEASE_BY_ONE_VOTER",
                 "START_WITHOUT_LEASE",
                 "NO_GUARD",
