@@ -1,7 +1,7 @@
 package io.drover.model;
 
-/** What an {@link Obstacle} is. The API has the same names. */
-public enum ObstacleKind {
+/** What an {@link Obstacle} is. */
+public enum ObstacleKind implements Labelled {
     /** The host takes no VMs. Its status says why. */
     HOST_CLOSED,
     /** The host has refused the VM before, or has it already. */
@@ -76,6 +76,11 @@ public enum ObstacleKind {
     ROOM_CONTESTED,
     /** The VM starts after one that would not run. The cause is that VM. */
     DEPENDENCY;
+
+    /** Whether the VM is not meant to fail over. */
+    public boolean isOptOut() {
+        return this == NOT_PROTECTED || this == NO_AUTO_START;
+    }
 
     /** Whether only other migrations are in the way, so that the move goes on when they end. */
     public boolean isQueue() {

@@ -241,6 +241,12 @@ class RecordCodecTest {
 
     private static void assertEveryFieldSet(Message message) {
         for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
+            if (field.getFullName().equals("drover.v1.OperationStep.obstacle")) {
+                assertThat(message.hasField(field))
+                        .as("only responses have a step's obstacle")
+                        .isFalse();
+                continue;
+            }
             if (PHASES.contains(field.getName()) || OUTCOMES.contains(field.getName())) {
                 continue;
             }

@@ -101,6 +101,15 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return new Validation(failovers, drains);
     }
 
+    /** Returns one VM's entry of {@link #failovers()}, and plans only the loss of its own host. */
+    public static Optional<Outlook> failoverOf(VmRecord vm, ClusterView view) {
+        Round round = new Round(view);
+        return vm.phase()
+                .node()
+                .filter(node -> view.node(node).isPresent())
+                .map(node -> failovers(round, node, SpareRoom.failovers(round)).get(vm.id()));
+    }
+
     private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses) {
         Map<VmId, WhatIf.Prospect> prospects =
                 losses.prospectsOn(node, (hosts, demands) -> RoomMaking.plan(round, hosts, demands));

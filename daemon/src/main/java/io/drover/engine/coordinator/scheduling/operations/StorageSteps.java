@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
@@ -37,9 +38,7 @@ public final class StorageSteps {
                     Optional.empty());
         }
         if (!Reports.isRunningOn(round.view(), vm.id(), owner)) {
-            return step.waitingFor(
-                    "waiting for " + owner + " to report it running",
-                    "drover vm show " + vm.id().argument());
+            return round.holdUp(operation, step, Obstacles.notReported(vm.id(), owner));
         }
         OperationStep begun = step.begun(owner, now);
         StorageMove move = new StorageMove(operation.id(), begun.attempts(), step.storage());

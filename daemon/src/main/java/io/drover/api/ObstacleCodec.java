@@ -1,0 +1,23 @@
+package io.drover.api;
+
+import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.VmId;
+
+/** Writes obstacles into responses. Pure. */
+final class ObstacleCodec {
+    private ObstacleCodec() {}
+
+    static io.drover.proto.v1.Obstacle toProto(Obstacle obstacle) {
+        return io.drover.proto.v1.Obstacle.newBuilder()
+                .setKind(obstacle.kind().label())
+                .setVm(obstacle.vm().map(VmId::value).orElse(""))
+                .setNode(obstacle.host().map(NodeId::value).orElse(""))
+                .setCause(obstacle.cause())
+                .setWhy(obstacle.why())
+                .setRemedy(obstacle.remedy())
+                .addAllParts(
+                        obstacle.parts().stream().map(ObstacleCodec::toProto).toList())
+                .build();
+    }
+}

@@ -1,0 +1,30 @@
+package io.drover.api;
+
+import io.drover.coordination.codec.OperationCodec;
+import io.drover.engine.coordinator.status.StepObstacles;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Obstacle;
+import io.drover.model.Operation;
+import io.drover.proto.v1.OperationRecord;
+import java.util.Optional;
+
+/** Shows operations with the obstacles of their waiting steps. That may cost a round. Used by one thread, for one view. */
+public final class OperationResponses {
+    private final StepObstacles obstacles;
+
+    public OperationResponses(ClusterView view) {
+        this.obstacles = new StepObstacles(view);
+    }
+
+    public OperationRecord of(Operation operation) {
+        OperationRecord.Builder message = OperationCodec.toProto(operation).toBuilder();
+        for (int i = 0; i < operation.steps().size(); i++) {
+            Optional<Obstacle> obstacle =
+                    obstacles.of(operation, operation.steps().get(i));
+            if (obstacle.isPresent()) {
+                message.getStepsBuilder(i).setObstacle(ObstacleCodec.toProto(obstacle.get()));
+            }
+        }
+        return message.build();
+    }
+}

@@ -1,0 +1,39 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
+import io.drover.engine.coordinator.scheduling.operations.Operations;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.Obstacle;
+import io.drover.model.Operation;
+import io.drover.model.OperationStep;
+import io.drover.model.StepState;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds what the waiting moves of operations wait for. Their records keep only a sentence, so this advances the operations in a round that is never stored. Used by one thread, for one view.
+ */
+public final class StepObstacles {
+    private final ClusterView view;
+    private @Nullable Round trial;
+
+    public StepObstacles(ClusterView view) {
+        this.view = view;
+    }
+
+    /** Returns empty for a step that is no waiting move, is about to begin, or only waits for its next attempt. */
+    public Optional<Obstacle> of(Operation operation, OperationStep step) {
+        return step.state() == StepState.WAITING ? trial().obstacle(operation.id(), step.vm()) : Optional.empty();
+    }
+
+    private Round trial() {
+        if (trial == null) {
+            trial = new Round(view);
+            Operations.advanceOthers(trial);
+            JointPlan.advance(trial);
+            Operations.advanceLeaving(trial);
+        }
+        return trial;
+    }
+}
