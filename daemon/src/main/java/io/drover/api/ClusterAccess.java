@@ -1,10 +1,12 @@
 package io.drover.api;
 
+import io.drover.engine.coordinator.requests.Discoveries;
+import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.model.FoundVm;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -56,7 +58,7 @@ public interface ClusterAccess {
     CompletionStage<List<NodeId>> hosts(String name);
 
     /** See {@link Discoveries#judged}. */
-    CompletionStage<List<DiscoveredVm>> judge(List<DiscoveredVm> found);
+    CompletionStage<List<Discovery.Copy>> judge(List<FoundVm> found);
 
     CompletionStage<Integer> featureLevel();
 

@@ -64,7 +64,7 @@ public final class ClusterServiceServer implements BindableService {
         VmDiscovery discovery = new VmDiscovery(cluster);
         coordinate(
                 ClusterServiceGrpc.getDiscoverVmsMethod(),
-                request -> discovery.discover(request.getNode()).thenApply(VmDiscovery.Found::response));
+                request -> discovery.discover(request.getNode()).thenApply(AdoptionCodec::toProto));
         coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
         coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
         coordinate(

@@ -1,7 +1,8 @@
 package io.drover.api;
 
+import io.drover.coordination.codec.FoundVmCodec;
+import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.model.NodeId;
-import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.ListHostVmsRequest;
@@ -15,7 +16,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
@@ -31,42 +31,40 @@ final class VmDiscovery {
     private static final Duration REUSED = Duration.ofSeconds(10);
 
     private final ClusterAccess cluster;
-    private volatile @Nullable Found last;
+    private volatile @Nullable Recent last;
 
-    /**
-     * What the hosts have.
-     *
-     * @param computers the nodes whose hosts keep the definitions of VMs, by computer name in upper case
-     * @param at the {@link System#nanoTime} of the answer
-     */
-    record Found(DiscoverVmsResponse response, Map<String, String> computers, long at) {}
+    /** An answer of all hosts, with its {@link System#nanoTime}. */
+    private record Recent(Discovery found, long at) {}
 
     VmDiscovery(ClusterAccess cluster) {
         this.cluster = cluster;
     }
 
     /** Lists the VMs of one node, or of all if the name is empty. */
-    CompletionStage<Found> discover(String node) {
+    CompletionStage<Discovery> discover(String node) {
         return cluster.hosts(node).thenCompose(this::ask).thenApply(found -> {
-            last = node.isEmpty() ? found : last;
+            last = node.isEmpty() ? new Recent(found, System.nanoTime()) : last;
             return found;
         });
     }
 
     /** Lists the VMs of all nodes. A recent list will do if it has a VM of this name. */
-    CompletionStage<Found> lookFor(String vm) {
-        Found recent = last;
+    CompletionStage<Discovery> lookFor(String vm) {
+        Recent recent = last;
         boolean isEnough = recent != null
                 && System.nanoTime() - recent.at() < REUSED.toNanos()
-                && recent.response().getVmsList().stream()
-                        .anyMatch(each -> each.getName().equals(vm) && each.getBestCareValue() != 0);
-        return isEnough ? CompletableFuture.completedStage(Objects.requireNonNull(recent)) : discover("");
+                && recent.found().copies().stream()
+                        .anyMatch(each -> each.vm().name().equals(vm) && each.canBeAdded());
+        return isEnough
+                ? CompletableFuture.completedStage(
+                        Objects.requireNonNull(recent).found())
+                : discover("");
     }
 
-    private CompletionStage<Found> ask(List<NodeId> nodes) {
+    private CompletionStage<Discovery> ask(List<NodeId> nodes) {
         Queue<DiscoveredVm> vms = new ConcurrentLinkedQueue<>();
-        Map<String, String> silent = new ConcurrentHashMap<>();
-        Map<String, String> computers = new ConcurrentHashMap<>();
+        Map<NodeId, String> silent = new ConcurrentHashMap<>();
+        Map<String, NodeId> computers = new ConcurrentHashMap<>();
         CompletableFuture<?>[] answers = nodes.stream()
                 .map(node -> call(
                                 node,
@@ -74,26 +72,21 @@ final class VmDiscovery {
                                 ListHostVmsRequest.getDefaultInstance())
                         .handle((answer, failure) -> {
                             if (failure != null) {
-                                silent.put(node.value(), why(failure));
+                                silent.put(node, why(failure));
                             } else {
                                 vms.addAll(answer.getVmsList());
                                 if (answer.hasAbilities()) {
                                     computers.put(
-                                            answer.getAbilities().getComputer().toUpperCase(Locale.ROOT), node.value());
+                                            answer.getAbilities().getComputer().toUpperCase(Locale.ROOT), node);
                                 }
                             }
                             return null;
                         }))
                 .toArray(CompletableFuture<?>[]::new);
         return CompletableFuture.allOf(answers)
-                .thenCompose(all -> cluster.judge(List.copyOf(vms)))
-                .thenApply(judged -> new Found(
-                        DiscoverVmsResponse.newBuilder()
-                                .addAllVms(judged)
-                                .putAllSilentNodes(new TreeMap<>(silent))
-                                .build(),
-                        Map.copyOf(computers),
-                        System.nanoTime()));
+                .thenCompose(all ->
+                        cluster.judge(vms.stream().map(FoundVmCodec::fromProto).toList()))
+                .thenApply(judged -> new Discovery(judged, silent, computers));
     }
 
     /** Calls a node's agent. */

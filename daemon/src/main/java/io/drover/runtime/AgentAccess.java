@@ -3,7 +3,6 @@ package io.drover.runtime;
 import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
-import io.drover.api.Discoveries;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
 import io.drover.api.access.TlsProbe;
@@ -13,6 +12,8 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.StepPages;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
+import io.drover.engine.coordinator.requests.Discoveries;
+import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.Validation;
@@ -22,6 +23,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
 import io.drover.model.Fault;
 import io.drover.model.FaultCatalog;
+import io.drover.model.FoundVm;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -39,7 +41,6 @@ import io.drover.node.seat.AcceptedRequest;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.ClusterHealth;
-import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -321,7 +322,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     @Override
-    public CompletionStage<List<DiscoveredVm>> judge(List<DiscoveredVm> found) {
+    public CompletionStage<List<Discovery.Copy>> judge(List<FoundVm> found) {
         return here(view -> Discoveries.judged(view, found));
     }
 

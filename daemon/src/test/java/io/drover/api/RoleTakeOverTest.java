@@ -3,24 +3,34 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.drover.coordination.codec.Enums;
+import io.drover.coordination.codec.TraitsCodec;
+import io.drover.coordination.codec.VmCodec;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
+import io.drover.model.FailbackMode;
 import io.drover.model.FeatureLevel;
+import io.drover.model.FoundVm;
+import io.drover.model.NodeId;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
+import io.drover.model.Tie;
 import io.drover.model.VmId;
+import io.drover.model.VmTraits;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
-import io.drover.proto.v1.Care;
-import io.drover.proto.v1.DiscoverVmsResponse;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetRoleOwnersRequest;
 import io.drover.proto.v1.GetRoleOwnersResponse;
 import io.drover.proto.v1.InventoryServiceGrpc;
+import io.drover.proto.v1.ListHostVmsRequest;
+import io.drover.proto.v1.ListHostVmsResponse;
 import io.drover.proto.v1.RemoveRoleRequest;
 import io.drover.proto.v1.RemoveRoleResponse;
 import io.drover.proto.v1.RequestContext;
@@ -36,11 +46,12 @@ import io.grpc.stub.StreamObserver;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,11 +63,22 @@ class RoleTakeOverTest {
     private volatile ClusterSettings settings = ClusterSettings.DEFAULTS;
     private volatile List<String> possible = List.of("hv1", "hv2", "hv3");
     private volatile String refused = "";
+    private final AtomicInteger asked = new AtomicInteger();
     private int level = FeatureLevel.CARE;
     private Server server;
     private ManagedChannel channel;
 
     private final class Agent extends InventoryServiceGrpc.InventoryServiceImplBase {
+        @Override
+        public void listHostVms(ListHostVmsRequest request, StreamObserver<ListHostVmsResponse> out) {
+            int host = asked.incrementAndGet();
+            ListHostVmsResponse.Builder answer = ListHostVmsResponse.newBuilder();
+            answer.getAbilitiesBuilder().setComputer("HV" + host);
+            out.onNext(answer.addAllVms(host == 1 ? List.of(role("dc1"), role("dc2")) : List.of())
+                    .build());
+            out.onCompleted();
+        }
+
         @Override
         public void getRoleOwners(GetRoleOwnersRequest request, StreamObserver<GetRoleOwnersResponse> out) {
             answer(
@@ -90,10 +112,11 @@ class RoleTakeOverTest {
     void serve() throws IOException {
         String name = InProcessServerBuilder.generateName();
         server = InProcessServerBuilder.forName(name)
+                .directExecutor()
                 .addService(new Agent())
                 .build()
                 .start();
-        channel = InProcessChannelBuilder.forName(name).build();
+        channel = InProcessChannelBuilder.forName(name).directExecutor().build();
     }
 
     @AfterEach
@@ -112,14 +135,23 @@ class RoleTakeOverTest {
         return CompletableFuture.completedStage(new ClusterAccess.Submitted(Optional.empty(), Plan.EMPTY, List.of()));
     }
 
+    private CompletionStage<ClusterAccess.Submitted> add(Request.AddVm request) {
+        steps.add("add");
+        added.add(VmCodec.toProto(request.spec()));
+        return CompletableFuture.completedStage(new ClusterAccess.Submitted(Optional.empty(), Plan.EMPTY, List.of()));
+    }
+
     private static DiscoveredVm role(String name) {
         return DiscoveredVm.newBuilder()
                 .setName(name)
                 .setNode("node1")
-                .setBestCare(Care.CARE_WATCHED)
+                .setMemory(1L << 30)
+                .setCpus(1)
+                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, List.of(Tie.ROLE), List.of(), 0)))
                 .setRole(WindowsRole.newBuilder()
                         .setName("Tom's " + name)
                         .setPriority(VmPriority.VM_PRIORITY_HIGH)
+                        .setFailback(Enums.FAILBACK_MODE.toProto(FailbackMode.NONE))
                         .addAntiAffinityClasses("Domain Controllers")
                         .setEnforcedAntiAffinity(true))
                 .build();
@@ -132,26 +164,27 @@ class RoleTakeOverTest {
                 (proxy, method, arguments) -> switch (method.getName()) {
                     case "featureLevel" -> CompletableFuture.completedStage(level);
                     case "config" -> CompletableFuture.completedStage(GetConfigResponse.getDefaultInstance());
-                    case "submit" -> submit((Request.Configure) arguments[0]);
+                    case "submit" ->
+                        arguments[0] instanceof Request.AddVm vm ? add(vm) : submit((Request.Configure) arguments[0]);
+                    case "hosts" ->
+                        CompletableFuture.completedStage(Stream.of("node1", "node2", "node3")
+                                .map(NodeId::new)
+                                .toList());
+                    case "judge" ->
+                        CompletableFuture.completedStage(Discoveries.judged(
+                                ClusterModel.of(1).view(),
+                                ((List<?>) arguments[0])
+                                        .stream().map(FoundVm.class::cast).toList()));
+                    case "vm" -> CompletableFuture.completedStage(Optional.empty());
                     case "agent" -> Optional.of(channel);
                     default -> throw new AssertionError("not asked: " + method);
                 });
-        VmDiscovery.Found found = new VmDiscovery.Found(
-                DiscoverVmsResponse.newBuilder()
-                        .addVms(role("dc1"))
-                        .addVms(role("dc2"))
-                        .build(),
-                Map.of("HV1", "node1", "HV2", "node2", "HV3", "node3"),
-                0);
         AddVmRequest.Builder request = AddVmRequest.newBuilder()
                 .setContext(RequestContext.newBuilder().setActor("admin").setDryRun(isDryRun))
+                .setTakeOver(true)
                 .setSpec(VmSpec.newBuilder().setName("dc1"));
-        return new RoleTakeOver(cluster, new VmDiscovery(cluster), role("dc1"), found)
-                .run(request, whole -> {
-                    steps.add("add");
-                    added.add(whole.getSpec());
-                    return CompletableFuture.completedStage(AddVmResponse.getDefaultInstance());
-                })
+        return new VmAdoption(cluster, new VmDiscovery(cluster))
+                .add(request.build())
                 .toCompletableFuture()
                 .join();
     }

@@ -3,16 +3,20 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import io.drover.coordination.codec.FoundVmCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.requests.Discoveries;
+import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.Care;
 import io.drover.model.DesiredState;
 import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
+import io.drover.model.FoundVm;
 import io.drover.model.HostAbilities;
 import io.drover.model.Need;
 import io.drover.model.NodeId;
@@ -98,7 +102,7 @@ class VmAdoptionTest {
     private Object answer(String method, Object[] arguments) {
         return switch (method) {
             case "hosts" -> Discoveries.hosts(cluster.view(), (String) arguments[0]);
-            case "judge" -> Discoveries.judged(cluster.view(), (List<DiscoveredVm>) arguments[0]);
+            case "judge" -> Discoveries.judged(cluster.view(), (List<FoundVm>) arguments[0]);
             case "featureLevel" -> FeatureLevel.NEWEST;
             case "vm" -> Optional.empty();
             case "submit" -> {
@@ -243,7 +247,7 @@ class VmAdoptionTest {
     void aQemuGuestIsAddedAsItWasDefined() {
         keepsDefinitions = false;
         DiscoveredVm.Builder guest = vm("web").clearTraits().clearHypervisorId().clearDefinition();
-        guest.getDefinedAsBuilder().setBootImage("/images/web.img");
+        guest.getDefinedAsBuilder().setName("web").setMemory(2 * GIB).setCpus(4).setBootImage("/images/web.img");
         has(guest);
 
         add(named("web"));
@@ -295,6 +299,50 @@ class VmAdoptionTest {
         assertThat(cluster.refused(Requests.add(Specs.of("twin", 2).knownAs("5A1C", "another"), DesiredState.OFF))
                         .why())
                 .startsWith("it has the GUID of VM sql1");
+    }
+
+    @Test
+    void aNameThatOnlyTheHostTakesIsRefusedWithThatHost() {
+        has(vm("sql:1"));
+
+        assertThat(refused(named("sql:1")).why()).startsWith("on hv1, Drover does not take this VM name");
+    }
+
+    @Test
+    void whatAHostSaysIsCheckedLikeWhatIsTyped() {
+        has(vm("sql1").setCpus(0));
+
+        assertThat(refused(named("sql1")).why()).contains("cpus");
+    }
+
+    @Test
+    void ofTwoCopiesTheOneInMemoryIsMeantWhicheverNodeIsNamed() {
+        has(vm("sql1").setState(VmState.VM_STATE_OFF).setDefinition("restored.vmcx"));
+        has(vm("sql1").setState(VmState.VM_STATE_SAVED).setNode("hv2"));
+
+        add(named("sql1").setNode("hv1"));
+
+        assertThat(last().node()).contains(new NodeId("hv2"));
+        assertThat(last().spec().definition()).endsWith("sql1.vmcx");
+    }
+
+    @Test
+    void theListKeepsAllThatAHostSays() {
+        DiscoveredVm.Builder said = vm("sql1")
+                .setState(VmState.VM_STATE_MIGRATING)
+                .addDevices("TPM")
+                .setGuestName("SQL")
+                .addAddresses("192.0.2.1");
+        cluster.running(Specs.of("sql1", 2), "hv1");
+
+        Discovery found = new Discovery(
+                Discoveries.judged(cluster.view(), List.of(FoundVmCodec.fromProto(said.build()))), Map.of(), Map.of());
+
+        assertThat(AdoptionCodec.toProto(found).getVmsList())
+                .containsExactly(said.setClustered(true)
+                        .setManager(Manager.MANAGER_DROVER)
+                        .setBestCare(io.drover.proto.v1.Care.CARE_PROTECTED)
+                        .build());
     }
 
     @Test

@@ -1,10 +1,14 @@
 package io.drover.sim.scenario;
 
+import io.drover.api.AdoptionCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.requests.AskedVm;
 import io.drover.model.NodeId;
 import io.drover.model.RequestException;
+import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.HostTroubles;
@@ -14,6 +18,7 @@ import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
+import io.drover.sim.world.SimDefinitions;
 import io.drover.sim.world.SimDisk;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
@@ -56,7 +61,7 @@ public final class Stage {
         world.journal().note("* " + act);
         cluster.disturb();
         if (act instanceof Act.Command command) {
-            command(command instanceof Act.Add add ? described(add) : command, refusal -> {});
+            command(command instanceof Act.Add add ? importing(add) : command, refusal -> {});
         } else if (act instanceof Act.Maintenance run) {
             night = night.filter(last -> !last.isOver())
                     .or(() -> Optional.of(new MaintenanceNight(cluster, run.immovable(), this::command)));
@@ -77,14 +82,14 @@ public final class Stage {
         }
     }
 
-    /** Asks the host that had a VM last what it is, as an agent does before it adds one. */
-    private Act.Add described(Act.Add add) {
-        VmSpec vm = world.storage()
-                .lastWriter(add.spec().id())
-                .filter(host -> world.hasRegistrations())
-                .map(host -> machine(host).hypervisor().definitions().described(add.spec()))
-                .orElse(add.spec());
-        return new Act.Add(vm, add.node(), add.isRunning(), add.isConfirmedOff());
+    /** An operator gives the identifier of a VM that no host has registered, so that it is registered from its files. */
+    private Act.Add importing(Act.Add add) {
+        VmId vm = add.spec().id();
+        boolean isImported = world.hasRegistrations()
+                && world.machines().stream()
+                        .allMatch(host -> host.hypervisor().state(vm).isEmpty());
+        VmSpec spec = isImported ? add.spec().withHypervisorId(SimDefinitions.identifierOf(vm)) : add.spec();
+        return new Act.Add(spec, add.node(), add.isRunning(), add.isConfirmedOff());
     }
 
     private void performOutside(Act.Outside act) {
@@ -273,7 +278,13 @@ public final class Stage {
                 .setRequestId("scenario-" + ++asked)
                 .build();
         try {
-            cluster.console().submit(OperatorCall.of(command, context).decoded(), answered);
+            OperatorCall<?> call = OperatorCall.of(command, context);
+            if (call.request() instanceof AddVmRequest add) {
+                AskedVm vm = AdoptionCodec.fromProto(add);
+                cluster.console().submit(coordinator -> SimDiscovery.completed(cluster, coordinator, vm), answered);
+            } else {
+                cluster.console().submit(call.decoded(), answered);
+            }
         } catch (RequestException e) {
             answered.accept(e.problem().what() + ": " + e.problem().why());
         }

@@ -12,6 +12,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** Sends requests to the coordinator as an operator would, and retries while there is none. */
 public final class OperatorConsole {
@@ -34,7 +35,13 @@ public final class OperatorConsole {
      * @param answer receives why the request was rejected or not answered; empty if it was accepted
      */
     public void submit(Request request, Consumer<String> answer) {
-        submit(request, answer, 0, shift);
+        Runnable prepare = request instanceof Request.ForceQuorum ? () -> QuorumRescue.prepare(cluster) : () -> {};
+        submit(prepare, coordinator -> request, answer, 0, shift);
+    }
+
+    /** Submits a request that the coordinator's agent makes anew at each try. That may throw a {@link RequestException}. */
+    public void submit(Function<SimAgent, Request> request, Consumer<String> answer) {
+        submit(() -> {}, request, answer, 0, shift);
     }
 
     /** Stops retrying all pending requests. */
@@ -42,28 +49,28 @@ public final class OperatorConsole {
         shift++;
     }
 
-    private void submit(Request request, Consumer<String> answer, int asked, int ofShift) {
+    private void submit(
+            Runnable prepare, Function<SimAgent, Request> request, Consumer<String> answer, int asked, int ofShift) {
         Consumer<String> again = why -> {
             if (asked >= ASKS || ofShift != shift) {
                 answer.accept(why);
             } else {
-                cluster.world().kernel().after(SECOND, () -> submit(request, answer, asked + 1, ofShift));
+                cluster.world().kernel().after(SECOND, () -> submit(prepare, request, answer, asked + 1, ofShift));
             }
         };
         if (ofShift != shift) {
             again.accept("nobody waits for the answer any more");
             return;
         }
-        if (request instanceof Request.ForceQuorum) {
-            QuorumRescue.prepare(cluster);
-        }
+        prepare.run();
         Optional<SimAgent> coordinator = cluster.coordinator();
         if (coordinator.isEmpty() || !coordinator.get().machine().agent().isResponsive()) {
             again.accept("nobody coordinates");
             return;
         }
-        CompletableFuture<AcceptedRequest> found =
-                coordinator.get().node().seat().submit(request).toCompletableFuture();
+        CompletableFuture<AcceptedRequest> found = CompletableFuture.completedFuture(coordinator.get())
+                .thenApply(request)
+                .thenCompose(coordinator.get().node().seat()::submit);
         var unused = found.whenComplete((accepted, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) {

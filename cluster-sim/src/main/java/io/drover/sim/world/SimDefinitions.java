@@ -26,7 +26,8 @@ public final class SimDefinitions {
         this.host = host;
     }
 
-    static String identifierOf(VmId vm) {
+    /** Returns what stands for a VM's GUID. */
+    public static String identifierOf(VmId vm) {
         return "id of " + vm;
     }
 

@@ -1,0 +1,210 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.requests.Discovery.Copy;
+import io.drover.model.ByteCount;
+import io.drover.model.Care;
+import io.drover.model.DesiredState;
+import io.drover.model.ErrorKind;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.HostedVm;
+import io.drover.model.NodeId;
+import io.drover.model.RequestError;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.model.WindowsRole;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Summaries;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+
+/**
+ * Decides which copy of a VM a request to add it means, and completes the request with what that copy's host says.
+ * {@link VmAdditions} then decides on the complete request. Pure.
+ */
+public final class Adoption {
+    private Adoption() {}
+
+    /** What becomes of a request. */
+    public sealed interface Outcome {}
+
+    /**
+     * The complete request is to be submitted.
+     *
+     * @param notes tell its author what differs from what was asked
+     */
+    public record Add(Request.AddVm request, List<String> notes) implements Outcome {
+        public Add {
+            notes = List.copyOf(notes);
+        }
+    }
+
+    /** The VM is to be added with the {@link RolePolicies} of its role, which the node then removes. */
+    public record TakeOver(Add add, NodeId node, WindowsRole role) implements Outcome {}
+
+    /** Nothing is to be changed. */
+    public record Refused(RequestError error) implements Outcome {}
+
+    /** Takes a request as it is, for a VM that no host has described. */
+    public static Outcome asAsked(AskedVm asked) {
+        return checked(asked, asked.name(), asked.settings(), asked.node(), DesiredState.RUNNING, List.of());
+    }
+
+    /** Decides by what the hosts have. Of several copies, the request means the one in memory. */
+    public static Outcome of(AskedVm asked, Discovery found, int featureLevel) {
+        List<Copy> named = named(asked, found);
+        List<Copy> fit = named.stream().filter(Copy::canBeAdded).toList();
+        if (fit.isEmpty()) {
+            return named.isEmpty() || asked.isImportable()
+                    ? unseen(asked, found)
+                    : refused(
+                            asked.name(),
+                            ErrorKind.REFUSED,
+                            "on " + named.get(0).node() + ", " + named.get(0).obstacle(),
+                            "drover vm discover");
+        }
+        String node = asked.node().map(NodeId::value).orElse("");
+        List<Copy> meant = narrowed(
+                narrowed(fit, copy -> copy.vm().state() != GuestState.OFF),
+                copy -> copy.node().value().equalsIgnoreCase(node));
+        // QEMU hosts keep what they ran last, which may be outdated. That matters only if nobody describes the VM.
+        Function<Copy, Object> files = copy -> copy.found().definedAs().isPresent() && !asked.hasMemory()
+                ? copy.vm().disks()
+                : copy.vm().definition();
+        if (meant.stream().map(files).distinct().count() > 1) {
+            String copies = meant.stream()
+                    .map(copy -> (copy.vm().hypervisorId().isEmpty()
+                                    ? "one"
+                                    : copy.vm().hypervisorId()) + " on " + copy.node())
+                    .collect(Collectors.joining(", "));
+            return refused(
+                    asked.name(),
+                    ErrorKind.REFUSED,
+                    "several VMs have this name: " + copies,
+                    "choose one with --node or --hypervisor-id");
+        }
+        Copy copy = meant.get(0);
+        Outcome outcome = completed(asked, copy, featureLevel);
+        return copy.found().isRole() && outcome instanceof Add add ? ofRole(asked, copy, add, featureLevel) : outcome;
+    }
+
+    private static List<Copy> named(AskedVm asked, Discovery found) {
+        String name = NameMatch.of(asked.name(), found.names()).orElse(asked.name());
+        String identifier = asked.settings().hypervisorId();
+        return found.copies().stream()
+                .filter(copy -> copy.vm().name().equals(copy.vm().hypervisorId().isEmpty() ? asked.name() : name))
+                .filter(copy -> identifier.isEmpty() || copy.vm().hypervisorId().equalsIgnoreCase(identifier))
+                .toList();
+    }
+
+    private static List<Copy> narrowed(List<Copy> all, Predicate<Copy> better) {
+        return all.stream().anyMatch(better) ? all.stream().filter(better).toList() : all;
+    }
+
+    private static Outcome unseen(AskedVm asked, Discovery found) {
+        Set<NodeId> silent = found.silent().keySet();
+        boolean mayExist = found.computers().isEmpty() || !silent.isEmpty() || asked.isImportable();
+        if (asked.hasMemory() && mayExist) {
+            return asAsked(asked);
+        }
+        if (found.computers().isEmpty() && silent.isEmpty()) {
+            return memoryIsMissing(asked);
+        }
+        return refused(
+                asked.name(),
+                found.computers().isEmpty() || silent.isEmpty() ? ErrorKind.USAGE : ErrorKind.REFUSED,
+                "no host has a VM of that name" + NearMiss.hint(asked.name(), found.names())
+                        + (silent.isEmpty() ? "" : "; no answer from " + Summaries.names(silent)),
+                "drover vm discover",
+                "to register it from its files: add --hypervisor-id GUID and --memory SIZE");
+    }
+
+    private static Outcome completed(AskedVm asked, Copy copy, int featureLevel) {
+        VmSpec spec = copy.found().completing(asked.settings());
+        if (spec.memory() == 0) {
+            return memoryIsMissing(asked);
+        }
+        List<String> notes = new ArrayList<>();
+        if (asked.hasMemory() && asked.settings().memory() != spec.memory()) {
+            notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as its host says");
+        }
+        if (copy.bestCare().equals(Optional.of(Care.MOVED)) && !asked.hasCare()) {
+            spec = spec.withCare(featureLevel >= FeatureLevel.CARE ? Care.MOVED : Care.PROTECTED);
+            notes.add("it cannot be protected: " + copy.obstacle());
+        }
+        boolean isOff = copy.vm().state() == GuestState.OFF;
+        // Its node may not have reported it yet, and no other must try to start it meanwhile.
+        Optional<NodeId> node = isOff ? asked.node() : Optional.of(copy.node());
+        // Whoever describes the VM expects it to start, as earlier releases did.
+        DesiredState byDefault = isOff && !asked.hasMemory() ? DesiredState.OFF : DesiredState.RUNNING;
+        return checked(asked, copy.vm().name(), spec, node, byDefault, notes);
+    }
+
+    /** Name and ranges can be checked only now. A record that broke them could not be read again. */
+    private static Outcome checked(
+            AskedVm asked,
+            String name,
+            VmSpec spec,
+            Optional<NodeId> node,
+            DesiredState byDefault,
+            List<String> notes) {
+        try {
+            VmSpec valid = VmSpec.SETTINGS.with(spec.withId(new VmId(name)), VmSpec.SETTINGS.values(spec));
+            return new Add(
+                    new Request.AddVm(
+                            asked.context(), valid, node, asked.desired().orElse(byDefault), asked.isConfirmedOff()),
+                    notes);
+        } catch (IllegalArgumentException e) {
+            return new Refused(RequestError.of(
+                    ErrorKind.USAGE, "the request is not accepted", String.valueOf(e.getMessage()), "drover --help"));
+        }
+    }
+
+    private static Outcome ofRole(AskedVm asked, Copy copy, Add add, int featureLevel) {
+        HostedVm vm = copy.vm();
+        if (!asked.takesOver()) {
+            return asked.settings().care() == Care.WATCHED
+                    ? add
+                    : refused(
+                            asked.name(),
+                            ErrorKind.REFUSED,
+                            copy.obstacle() + ", and a VM can have only one manager",
+                            "to show it in the status: add --care watched",
+                            "to take it out of that cluster while it runs: add --take-over");
+        }
+        if (featureLevel < FeatureLevel.CARE) {
+            return refused(
+                    vm.name(),
+                    ErrorKind.REFUSED,
+                    "the cluster still admits versions of Drover that know no roles",
+                    "drover upgrade commit");
+        }
+        if (vm.role().isEmpty()) {
+            return refused(
+                    vm.name(),
+                    ErrorKind.REFUSED,
+                    "its Windows cluster does not say which role it is",
+                    "note its policies, and remove the role with: Get-ClusterGroup -VMId " + vm.hypervisorId()
+                            + " | Remove-ClusterGroup -RemoveResources");
+        }
+        return new TakeOver(add, copy.node(), vm.role().get());
+    }
+
+    private static Refused memoryIsMissing(AskedVm asked) {
+        return refused(
+                asked.name(),
+                ErrorKind.USAGE,
+                "memory of the VM is missing, and no host knows it",
+                "add --memory SIZE, such as 4GiB");
+    }
+
+    private static Refused refused(String vm, ErrorKind kind, String why, String... remedies) {
+        return new Refused(RequestError.of(kind, "VM '" + vm + "' is not added", why, remedies));
+    }
+}

@@ -1,0 +1,142 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.requests.Discovery.Copy;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Care;
+import io.drover.model.ErrorKind;
+import io.drover.model.FoundVm;
+import io.drover.model.HostedVm;
+import io.drover.model.NodeId;
+import io.drover.model.NodeReport;
+import io.drover.model.Obstacle;
+import io.drover.model.RequestError;
+import io.drover.model.RequestException;
+import io.drover.model.Tie;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.model.text.Printable;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Judges what the hosts have against the cluster's records: who manages each VM, and how much care it can get. Pure.
+ */
+public final class Discoveries {
+    private Discoveries() {}
+
+    /**
+     * Returns the nodes to ask: the one that is named, or all if the name is empty.
+     *
+     * @throws RequestException if there is no such node
+     */
+    public static List<NodeId> hosts(ClusterView view, String name) {
+        List<String> names = view.nodes().values().stream()
+                .filter(node -> !node.record().witness() && node.record().incarnation() > 0)
+                .map(node -> node.id().value())
+                .toList();
+        if (name.isEmpty()) {
+            return names.stream().map(NodeId::new).toList();
+        }
+        return List.of(new NodeId(NameMatch.ofNode(name, names)
+                .orElseThrow(() -> new RequestException(RequestError.of(
+                        ErrorKind.USAGE,
+                        "unknown node '" + Printable.line(name) + "'",
+                        "no node of that name runs VMs" + NearMiss.hint(name, names),
+                        "drover node list")))));
+    }
+
+    /** Judges the hosts' VMs, and sorts them by node and name. */
+    public static List<Copy> judged(ClusterView view, List<FoundVm> found) {
+        Map<String, VmId> byIdentifier = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
+        view.vms().values().forEach(vm -> byIdentifier.put(vm.spec().hypervisorId(), vm.id()));
+        byIdentifier.remove("");
+        return found.stream()
+                .map(each -> whyNotAdded(
+                                view,
+                                each,
+                                Optional.ofNullable(byIdentifier.get(each.vm().hypervisorId())))
+                        .map(why -> new Copy(each, false, Optional.empty(), why))
+                        .orElseGet(() -> withBestCare(view, each)))
+                .sorted(Comparator.comparing((Copy copy) -> copy.node().value())
+                        .thenComparing(copy -> copy.vm().name()))
+                .toList();
+    }
+
+    /** Takes the clustered VM that has the same identifier, if there is one. */
+    private static Optional<String> whyNotAdded(ClusterView view, FoundVm found, Optional<VmId> twin) {
+        HostedVm vm = found.vm();
+        VmId id;
+        try {
+            id = new VmId(vm.name());
+        } catch (IllegalArgumentException e) {
+            return Optional.of("Drover does not take this " + e.getMessage());
+        }
+        if (vm.isReplica()) {
+            return Optional.of("it is a replica");
+        }
+        if (twin.filter(other -> !other.equals(id)).isPresent()) {
+            return Optional.of("it has the GUID of " + twin.get() + ", which is in the cluster");
+        }
+        Optional<VmRecord> known = view.vm(id);
+        if (known.isEmpty()) {
+            return vm.hypervisorId().isEmpty() || vm.traits().isKnown()
+                    ? Optional.empty()
+                    : Optional.of("its host cannot read its definition");
+        }
+        if (!known.get().spec().mayBe(vm.hypervisorId())) {
+            return Optional.of("another VM of this name is in the cluster");
+        }
+        return view.node(found.node())
+                .flatMap(NodeView::report)
+                .filter(report -> report.abilities().host().copies().contains(id))
+                .map(report -> "it is another copy of a VM that is in the cluster");
+    }
+
+    private static Copy withBestCare(ClusterView view, FoundVm found) {
+        HostedVm vm = found.vm();
+        VmId id = new VmId(vm.name());
+        Optional<VmSpec> known = view.vm(id).map(VmRecord::spec);
+        HostedVm sized = known.map(spec -> vm.withMemory(vm.memory() == 0 ? spec.memory() : vm.memory())
+                        .withCpus(vm.cpus() == 0 ? spec.cpus() : vm.cpus()))
+                .orElse(vm);
+        VmSpec spec = found.completing(VmSpec.of(id, sized.memory() == 0 ? Long.MAX_VALUE : sized.memory()));
+        Optional<String> obstacle = spec.traits().pin().map(Tie::text).or(() -> noOtherHost(view, spec, found.node()));
+        Care best = spec.traits().bestCare().atMost(obstacle.isPresent() ? Care.MOVED : Care.PROTECTED);
+        return new Copy(
+                new FoundVm(found.node(), sized, found.definedAs()),
+                known.isPresent(),
+                Optional.of(best),
+                obstacle.orElse(""));
+    }
+
+    /** Returns why none of the other hosts could start a VM. Hosts that are away, or yet to come, may be able to. */
+    private static Optional<String> noOtherHost(ClusterView view, VmSpec vm, NodeId own) {
+        List<String> lacks = new ArrayList<>();
+        for (NodeView node : view.nodes().values()) {
+            if (!node.id().equals(own) && !node.record().witness()) {
+                Optional<String> lack = node.report().flatMap(report -> lack(report, vm));
+                if (lack.isEmpty()) {
+                    return Optional.empty();
+                }
+                lacks.add(node.id() + " " + lack.get());
+            }
+        }
+        return lacks.stream().findFirst().map(first -> "no other host could start it: " + first);
+    }
+
+    private static Optional<String> lack(NodeReport host, VmSpec vm) {
+        return vm.networks().stream()
+                .filter(network -> !host.resources().networks().contains(network))
+                .map(network -> "has no virtual switch '" + network + "'")
+                .findFirst()
+                .or(() -> host.abilities().host().lack(vm.atRest()).map(Obstacle::why));
+    }
+}
