@@ -8,6 +8,7 @@ import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.SettingTable;
 import io.drover.model.VmSpec;
+import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.Setting;
@@ -28,7 +29,7 @@ public final class ConfigResponses {
                 .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
-        view.settings().maintenance().map(PlacementCodec::toProto).ifPresent(answer::setMaintenance);
+        view.settings().maintenance().map(MaintenanceCodec::toProto).ifPresent(answer::setMaintenance);
         for (AffinityRule rule : view.settings().rules()) {
             RuleStatus.Builder status = RuleStatus.newBuilder().setRule(PolicyCodec.toProto(rule));
             RuleStates.Broken state = broken.get(rule.name());

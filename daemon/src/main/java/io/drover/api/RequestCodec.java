@@ -28,6 +28,7 @@ import io.drover.model.text.Printable;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -363,7 +364,7 @@ public final class RequestCodec {
 
     private static Request setMaintenance(SetMaintenanceRequest message) {
         return new Request.SetMaintenance(
-                context(message.getContext()), PlacementCodec.fromProto(message.getMaintenance()));
+                context(message.getContext()), MaintenanceCodec.fromProto(message.getMaintenance()));
     }
 
     private static Request cancel(CancelVmRequest message) {

@@ -10,7 +10,7 @@ final class DrainOptions {
             names = "--leave-others",
             description =
                     "Count a host as drained although VMs that are only watched, or are not in the cluster, still run on it.")
-    boolean leaveOthers;
+    private boolean leaveOthers;
 
     @Option(
             names = "--immovable",
@@ -18,7 +18,7 @@ final class DrainOptions {
             converter = Choices.IfImmovable.class,
             description =
                     "For VMs that cannot leave. fail: the drain fails; run: they run on; save or shut-down: until the node is resumed. Default: fail.")
-    Immovable immovable = Immovable.FAIL;
+    private Immovable immovable = Immovable.FAIL;
 
     DrainPolicy policy() {
         return new DrainPolicy(false, leaveOthers, immovable);

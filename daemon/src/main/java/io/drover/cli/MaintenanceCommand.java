@@ -2,6 +2,7 @@ package io.drover.cli;
 
 import io.drover.api.json.ProtoJson;
 import io.drover.api.maintenance.Interruption;
+import io.drover.api.maintenance.Sights;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
@@ -9,13 +10,13 @@ import io.drover.cli.output.StateLabels;
 import io.drover.cli.output.Table;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.Maintenance;
+import io.drover.model.NodeId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
+import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MaintenanceRecord;
-import io.drover.proto.v1.MaintenanceStage;
-import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.NodeStatus;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -41,7 +42,7 @@ final class MaintenanceCommand {
 
         /** Returns the record of a run that has not ended. */
         final MaintenanceRecord unfinished(ClusterClient client) {
-            MaintenanceRecord run = MaintenanceRun.read(client);
+            MaintenanceRecord run = MaintenanceCalls.read(client);
             if (run.getPendingCount() == 0) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
@@ -53,22 +54,23 @@ final class MaintenanceCommand {
         }
 
         final ExitCode interrupt(ClusterClient client, Interruption interruption) {
-            return store(client, interruption.effect(), interruption.next().toBuilder())
+            return store(client, interruption.effect(), interruption.next())
                     .orElseGet(() -> Status.show(program(), client));
         }
 
         /** Shows the change, asks, and stores it. Returns the exit code if the command ends here. */
-        final Optional<ExitCode> store(ClusterClient client, String title, MaintenanceRecord.Builder next) {
-            MaintenanceRecord run = next.setRevision(next.getRevision() + 1).build();
+        final Optional<ExitCode> store(ClusterClient client, String title, MaintenanceRecord next) {
+            MaintenanceRecord run =
+                    next.toBuilder().setRevision(next.getRevision() + 1).build();
             if (isDryRun()) {
-                MaintenanceRun.store(this, client, run, true);
+                new MaintenanceCalls(this, client).store(run, true);
                 return Optional.of(dryRun(title, run));
             }
             program().note(title);
             if (program().asks() && !confirmed()) {
                 return Optional.of(ExitCode.FAILED);
             }
-            MaintenanceRun.store(this, client, run, false);
+            new MaintenanceCalls(this, client).store(run, false);
             return Optional.empty();
         }
     }
@@ -84,7 +86,7 @@ final class MaintenanceCommand {
     static final class Begin extends Change {
 
         @Mixin
-        private MaintenanceRun.Work work = new MaintenanceRun.Work();
+        private MaintenanceOptions work = new MaintenanceOptions();
 
         @Option(
                 names = "--nodes",
@@ -95,7 +97,7 @@ final class MaintenanceCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
-            MaintenanceRecord last = MaintenanceRun.read(client);
+            MaintenanceRecord last = MaintenanceCalls.read(client);
             if (last.getPendingCount() > 0) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
@@ -105,23 +107,23 @@ final class MaintenanceCommand {
                         "or end it: drover maintenance cancel");
             }
             List<String> hosts = hosts(client.status());
-            MaintenanceRun run = new MaintenanceRun(this, client, work);
-            MaintenanceRecord.Builder first = MaintenanceRecord.newBuilder()
-                    .setRevision(last.getRevision())
-                    .setRunner(run.name())
-                    .setStage(MaintenanceStage.MAINTENANCE_STAGE_WAITING)
-                    .addAllPending(hosts);
-            List<String> obstacles = isDryRun() ? run.steps().obstacles(hosts) : List.of();
+            MaintenanceRunner run = new MaintenanceRunner(this, client, work);
+            Maintenance first = MaintenanceCodec.fromProto(last)
+                    .followedBy(hosts.stream().map(NodeId::new).toList())
+                    .ledBy(run.name());
+            List<String> obstacles = isDryRun() ? run.obstacles(first.pending()) : List.of();
             obstacles.forEach(program()::note);
-            ExitCode code = store(client, "work on " + String.join(", ", hosts) + ", one after the other", first)
-                    .orElseGet(run::proceed);
+            ExitCode code = store(
+                            client,
+                            "work on " + String.join(", ", hosts) + ", one after the other",
+                            MaintenanceCodec.toProto(first))
+                    .orElseGet(() -> run.proceed(first));
             return obstacles.isEmpty() ? code : ExitCode.REFUSED;
         }
 
         private List<String> hosts(GetStatusResponse status) {
-            List<String> up = status.getNodesList().stream()
-                    .filter(node -> !node.getWitness() && node.getState() == NodeState.NODE_STATE_UP)
-                    .map(NodeStatus::getName)
+            List<String> up = Sights.of(status).hostsInService().stream()
+                    .map(NodeId::value)
                     .toList();
             if (up.size() < 2) {
                 throw CommandException.of(
@@ -151,7 +153,7 @@ final class MaintenanceCommand {
     static final class Resume extends Change {
 
         @Mixin
-        private MaintenanceRun.Work work = new MaintenanceRun.Work();
+        private MaintenanceOptions work = new MaintenanceOptions();
 
         @Option(names = "--force", description = "Take the run over from a process that was killed.")
         private boolean force;
@@ -166,12 +168,13 @@ final class MaintenanceCommand {
                         "the run belongs to " + last.getRunner(),
                         "if that process has ended, add --force");
             }
-            MaintenanceRun run = new MaintenanceRun(this, client, work);
+            MaintenanceRunner run = new MaintenanceRunner(this, client, work);
+            Maintenance rest = MaintenanceCodec.fromProto(last).ledBy(run.name());
             return store(
                             client,
                             "go on with " + String.join(", ", last.getPendingList()),
-                            last.toBuilder().setRunner(run.name()).setPaused(false))
-                    .orElseGet(run::proceed);
+                            MaintenanceCodec.toProto(rest))
+                    .orElseGet(() -> run.proceed(rest));
         }
     }
 
@@ -207,7 +210,7 @@ final class MaintenanceCommand {
         }
 
         static ExitCode show(Drover program, ClusterClient client) {
-            MaintenanceRecord run = MaintenanceRun.read(client);
+            MaintenanceRecord run = MaintenanceCalls.read(client);
             Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
             run.getDoneList().forEach(node -> table.row(node, "Done", ""));
             new TreeMap<>(run.getFailedMap()).forEach((node, why) -> table.row(node, "Failed", why));

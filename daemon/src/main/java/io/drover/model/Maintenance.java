@@ -1,11 +1,13 @@
 package io.drover.model;
 
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /**
  * The progress of a maintenance run. A client does the work, and the cluster only keeps this record.
@@ -18,6 +20,7 @@ import java.util.TreeMap;
  * @param isPaused whether the runner is to stop before the next node
  * @param changedAt when the coordinator stored it; empty in a request, or if an earlier version did
  */
+@RecordBuilder
 public record Maintenance(
         long revision,
         String runner,
@@ -25,9 +28,28 @@ public record Maintenance(
         Stage stage,
         long incarnation,
         List<NodeId> done,
-        Map<NodeId, String> failed,
+        Map<NodeId, Setback> failed,
         boolean isPaused,
-        Optional<Instant> changedAt) {
+        Optional<Instant> changedAt)
+        implements MaintenanceBuilder.With {
+
+    /** Stands for the last run of a cluster that has had none. */
+    public static final Maintenance NONE =
+            new Maintenance(0, "", List.of(), Stage.WAITING, 0, List.of(), Map.of(), false, Optional.empty());
+
+    /**
+     * Why a node's turn has ended without success.
+     *
+     * @param why for people
+     */
+    public record Setback(Kind kind, String why) {
+        /** Whether it counts against the run. */
+        public enum Kind {
+            FAILED,
+            /** Somebody else had taken the node out of service, so the run did not touch it. */
+            LEFT_ALONE
+        }
+    }
 
     /** How far the run has got with its current node. */
     public enum Stage {
@@ -43,8 +65,53 @@ public record Maintenance(
         failed = Collections.unmodifiableSortedMap(new TreeMap<>(failed));
     }
 
-    public Maintenance withChangedAt(Optional<Instant> at) {
-        return new Maintenance(revision, runner, pending, stage, incarnation, done, failed, isPaused, at);
+    /** Returns a new run over these nodes, still at this one's revision. */
+    public Maintenance followedBy(List<NodeId> nodes) {
+        return NONE.withRevision(revision).withPending(nodes);
+    }
+
+    /** Returns the run as a process takes it up, which ends a pause. */
+    public Maintenance ledBy(String process) {
+        return withRunner(process).withIsPaused(false);
+    }
+
+    /** Returns the next revision without a runner, or this one if the process is not its runner. */
+    public Maintenance releasedBy(String process) {
+        return runner.equals(process) ? withRunner("").revised() : this;
+    }
+
+    /** Returns a copy at the next revision, which is the only one that the coordinator stores. */
+    public Maintenance revised() {
+        return withRevision(revision + 1);
+    }
+
+    /** Returns the node whose turn it is. One must be left. */
+    public NodeId current() {
+        return pending.get(0);
+    }
+
+    /** Ends the current node's turn as done. */
+    public Maintenance afterSuccess() {
+        return atNextNode()
+                .withDone(Stream.concat(done.stream(), Stream.of(current())).toList());
+    }
+
+    /** Ends the current node's turn without success. */
+    public Maintenance after(Setback setback) {
+        Map<NodeId, Setback> all = new TreeMap<>(failed);
+        all.put(current(), setback);
+        return atNextNode().withFailed(all);
+    }
+
+    private Maintenance atNextNode() {
+        return withPending(pending.subList(1, pending.size())).withStage(Stage.WAITING);
+    }
+
+    /** Counts the nodes that have failed, without those that were left alone. */
+    public long failures() {
+        return failed.values().stream()
+                .filter(setback -> setback.kind() == Setback.Kind.FAILED)
+                .count();
     }
 
     /** Returns how far it has got, such as "2 done, 0 failed, 1 left". */

@@ -37,6 +37,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a maintenance run does when the cluster changes under it. */
 class MaintenanceRunTest {
@@ -261,11 +263,13 @@ class MaintenanceRunTest {
                 .containsExactly("drain node1 within 2, IMMOVABLE_RUN", "drain node1 within 2, IMMOVABLE_SAVE");
     }
 
-    @Test
-    void aHostWhoseRoomIsNeededAfterAFailureGoesBackIntoService() {
+    /** A coordinator up to release 0.3.0 names no cause. */
+    @ParameterizedTest
+    @CsvSource({"no_capacity, any words", "'', waiting for capacity: no node has room"})
+    void aHostWhoseRoomIsNeededAfterAFailureGoesBackIntoService(String cause, String message) {
         cluster.duringDrain = () -> {
             cluster.status.addNodesBuilder().setName("node4").setState(NodeState.NODE_STATE_DOWN);
-            cluster.status.addVmsBuilder().setName("erp").setMessage("waiting for capacity: no node has room");
+            cluster.status.addVmsBuilder().setName("erp").setCause(cause).setMessage(message);
         };
 
         Run.Result result = run("--nodes node1 --limit 1s");

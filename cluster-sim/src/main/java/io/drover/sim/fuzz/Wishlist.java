@@ -3,6 +3,7 @@ package io.drover.sim.fuzz;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
+import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.engine.placement.Affinity;
 import io.drover.model.AffinityRule;
 import io.drover.model.BalanceMode;
@@ -136,9 +137,26 @@ final class Wishlist {
                 : Optional.of(new AffinityRule("rule" + number, kind, vms, isEnforced, scope));
     }
 
+    /** Some runs lose their process, and a second one takes them over. */
+    private List<Scenario.Moment> maintenance(long at) {
+        Immovable[] choices = Immovable.values();
+        Immovable immovable = choices[dice.below(choices.length)];
+        Reboots reboots = dice.chance(0.5) ? Reboots.ALWAYS : dice.chance(0.7) ? Reboots.ON_REQUEST : Reboots.NEVER;
+        Duration limit = Duration.ofSeconds(dice.between(10, 150));
+        int maxFailures = dice.below(4);
+        List<NodeId> failsOn = dice.chance(0.3) ? List.of(chance.node()) : List.of();
+        Act whole = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.empty());
+        if (dice.chance(0.6)) {
+            return List.of(at(at, whole));
+        }
+        Duration life = Duration.ofSeconds(dice.between(2, 40));
+        Act killed = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.of(life));
+        return List.of(
+                at(at, killed), at(at + life.plusSeconds(dice.between(1, 15)).toNanos(), whole));
+    }
+
     /** Returns a change of the wishes, or planned work on the whole cluster. */
     List<Scenario.Moment> of(Trouble trouble, long at) {
-        Immovable[] choices = Immovable.values();
         return switch (trouble) {
             case RULE ->
                 List.of(at(
@@ -146,7 +164,7 @@ final class Wishlist {
                         rule(dice.below(4)).<Act>map(Act.AddRule::new).orElseGet(() -> new Act.RemoveRule("rule0"))));
             case RACK -> List.of(at(at, new Act.SetRack(rack(dice.below(3)))));
             case BALANCE -> List.of(at(at, new Act.Balance()));
-            case MAINTENANCE -> List.of(at(at, new Act.Maintenance(choices[dice.below(choices.length)])));
+            case MAINTENANCE -> maintenance(at);
             case BLACKOUT -> blackout(at);
             default -> throw new AssertionError("no wish: " + trouble);
         };

@@ -1,5 +1,6 @@
 package io.drover.sim.scenario;
 
+import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
@@ -164,8 +165,21 @@ public sealed interface Act {
     /** A host shuts down cleanly and boots again. */
     record Reboot(NodeId node) implements Act {}
 
-    /** A maintenance run drains and reboots one host after the other. */
-    record Maintenance(Immovable immovable) implements Act {}
+    /**
+     * A process begins a maintenance run, or takes over one that has hosts left.
+     *
+     * @param reboots with {@code ON_REQUEST}, every update asks for one
+     * @param failsOn the hosts on which the command fails
+     * @param killedAfter how long the process lives at most
+     */
+    record Maintenance(
+            Immovable immovable,
+            MaintenanceTerms.Reboots reboots,
+            Duration limit,
+            int maxFailures,
+            List<NodeId> failsOn,
+            Optional<Duration> killedAfter)
+            implements Act {}
 
     /** Everything that was broken works again, and everything is switched on. */
     record RepairAll() implements Act {}

@@ -1,54 +1,64 @@
 package io.drover.sim.scenario;
 
 import io.drover.api.StatusResponses;
-import io.drover.cli.MaintenanceChecks;
-import io.drover.engine.coordinator.requests.Intake;
+import io.drover.api.maintenance.Sights;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.maintenance.Chore;
+import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.MaintenanceFacts;
+import io.drover.engine.maintenance.MaintenanceRun;
+import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.MaintenanceTerms;
+import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
+import io.drover.engine.maintenance.NextStep;
+import io.drover.engine.maintenance.StepResult;
 import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
+import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
-import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.NodeState;
-import io.drover.proto.v1.NodeStatus;
-import io.drover.proto.v1.OperationState;
+import io.drover.model.OperationId;
+import io.drover.model.OperationState;
+import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.kernel.Kernel;
+import io.drover.sim.shell.OperatorConsole;
 import io.drover.sim.shell.SimCluster;
-import java.util.ArrayDeque;
-import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
+import java.util.function.UnaryOperator;
 
-/**
- * Plays {@code drover maintenance run --reboots} in virtual time. The command itself blocks, so its stages are repeated
- * here; whether the run may go on is decided by the same {@link MaintenanceChecks}.
- */
+/** Stands for one process of {@code drover maintenance}: carries out in virtual time what {@link NextStep} decides. */
 final class MaintenanceNight {
     private static final long SECOND = 1_000_000_000L;
+    private static final long ROUND_TRIP = SECOND / 20;
+    private static final long UPDATE = 3 * SECOND;
+    private static final String NOBODY = "nobody coordinates";
 
     private final SimCluster cluster;
-    private final Immovable immovable;
-    private final BiConsumer<Act.Command, Consumer<String>> commands;
-    private final Deque<NodeId> hosts = new ArrayDeque<>();
+    private final Kernel kernel;
+    private final Act.Maintenance act;
+    private final MaintenanceTerms terms;
+    private final String name;
+    private int asked;
     private boolean isOver;
 
-    /** Begins a run over all hosts. The commands' answers are refusals, or empty. */
-    MaintenanceNight(SimCluster cluster, Immovable immovable, BiConsumer<Act.Command, Consumer<String>> commands) {
+    /** Takes over the stored run if that has hosts left, or else begins one over all hosts that are up. */
+    MaintenanceNight(SimCluster cluster, Act.Maintenance act) {
         this.cluster = cluster;
-        this.immovable = immovable;
-        this.commands = commands;
-        cluster.plan().nodes().stream().filter(node -> !node.isWitness()).forEach(node -> hosts.add(node.id()));
-        nextHost();
+        this.kernel = cluster.world().kernel();
+        this.act = act;
+        this.terms = new MaintenanceTerms(
+                DrainPolicy.DEFAULT.withImmovable(act.immovable()), act.reboots(), act.maxFailures(), act.limit());
+        this.name = "runner-" + kernel.now();
+        act.killedAfter().ifPresent(life -> after(life.toNanos(), this::kill));
+        after(SECOND, this::begin);
     }
 
-    void cancel() {
+    /** Ends the process wherever it is. The record keeps its name. */
+    void kill() {
         isOver = true;
     }
 
@@ -56,98 +66,146 @@ final class MaintenanceNight {
         return isOver;
     }
 
-    private void nextHost() {
-        NodeId host = hosts.poll();
-        isOver |= host == null;
-        if (host != null) {
-            await(
-                    status -> MaintenanceChecks.lackOfQuorum(status, host.value())
-                            .or(() -> MaintenanceChecks.lackOfRoom(status, host.value(), () -> staying(host))),
-                    status -> drain(host, status));
-        }
+    private void begin() {
+        List<NodeId> hosts = sight() instanceof ClusterSight.Seen seen ? seen.hostsInService() : List.of();
+        update(
+                last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
+                        .ledBy(name)
+                        .revised(),
+                result -> {
+                    if (result instanceof StepResult.Stored stored) {
+                        decide(MaintenanceRun.of(terms, stored.record()), StepResult.NONE);
+                    } else {
+                        after(SECOND, this::begin);
+                    }
+                });
     }
 
-    private Set<String> staying(NodeId host) {
-        Request dryRun = new Request.Drain(
-                new Request.Context("operator", "", true, ""),
-                host,
-                Optional.empty(),
-                Optional.empty(),
-                DrainPolicy.DEFAULT);
-        return Intake.answer(view().orElseThrow(), dryRun) instanceof Verdict.Planned planned
-                ? planned.plan().blocked().stream()
-                        .map(vm -> vm.vm().orElseThrow().value())
-                        .collect(Collectors.toSet())
-                : Set.of();
-    }
-
-    private void drain(NodeId host, GetStatusResponse status) {
-        if (MaintenanceChecks.node(status, host.value()).getState() != NodeState.NODE_STATE_UP) {
-            nextHost();
-            return;
-        }
-        commands.accept(new Act.Drain(host, Optional.empty(), Optional.empty(), false, immovable), refusal -> {
-            if (refusal.isEmpty()) {
-                await(now -> operationOn(host, now), now -> work(host, now));
-            } else {
-                nextHost();
-            }
+    private void decide(MaintenanceRun run, StepResult result) {
+        after(ROUND_TRIP, () -> {
+            NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(kernel.now(), result, sight()));
+            next.notes().forEach(this::note);
+            carryOut(next.step(), outcome -> decide(next.run(), outcome));
         });
     }
 
-    private void work(NodeId host, GetStatusResponse drained) {
-        if (MaintenanceChecks.node(drained, host.value()).getDrainStatus()
-                != io.drover.proto.v1.DrainStatus.DRAIN_STATUS_COMPLETED) {
-            resume(host);
+    private void carryOut(MaintenanceStep step, Consumer<StepResult> then) {
+        if (step instanceof MaintenanceStep.Wait) {
+            after(SECOND, () -> then.accept(StepResult.NONE));
+        } else if (step instanceof MaintenanceStep.TryDrain drain) {
+            ask(drain(drain.node(), drain.policy(), true), MaintenanceNight::tried, then);
+        } else if (step instanceof MaintenanceStep.Drain drain) {
+            ask(drain(drain.node(), drain.policy(), false), MaintenanceNight::begun, then);
+        } else if (step instanceof MaintenanceStep.Follow follow) {
+            follow(follow.drain(), then);
+        } else if (step instanceof MaintenanceStep.Execute execute) {
+            execute(execute, code -> then.accept(new StepResult.Exited(code, "exited with " + code)));
+        } else if (step instanceof MaintenanceStep.Resume resume) {
+            ask(
+                    new Request.Resume(context(false), resume.node(), FailbackMode.IMMEDIATE),
+                    MaintenanceNight::begun,
+                    then);
+        } else if (step instanceof MaintenanceStep.Cancel cancel) {
+            ask(new Request.CancelOperation(context(false), cancel.operation()), done -> StepResult.NONE, then);
+        } else if (step instanceof MaintenanceStep.Store store) {
+            update(store::onto, then);
+        } else {
+            note(step.toString());
+            update(stored -> stored.releasedBy(name), result -> kill());
+        }
+    }
+
+    private Request drain(NodeId node, DrainPolicy policy, boolean isDryRun) {
+        return new Request.Drain(context(isDryRun), node, Optional.empty(), Optional.of(terms.limit()), policy);
+    }
+
+    private static StepResult tried(AcceptedRequest dryRun) {
+        return new StepResult.Tried(dryRun.plan().blocked().stream()
+                .map(blocked ->
+                        new StepResult.Staying(blocked.vm().orElseThrow().value(), blocked.why()))
+                .toList());
+    }
+
+    private static StepResult begun(AcceptedRequest accepted) {
+        return accepted.operation().<StepResult>map(StepResult.Begun::new).orElse(StepResult.NONE);
+    }
+
+    private void follow(OperationId id, Consumer<StepResult> then) {
+        view().map(view -> view.operations().get(id))
+                .filter(drain -> drain.state().isFinal())
+                .ifPresentOrElse(
+                        drain -> then.accept(
+                                new StepResult.Finished(drain.state() == OperationState.COMPLETED, drain.message())),
+                        () -> after(SECOND, () -> follow(id, then)));
+    }
+
+    private void execute(MaintenanceStep.Execute step, Consumer<Integer> exit) {
+        if (act.failsOn().contains(step.node())) {
+            after(UPDATE, () -> exit.accept(1));
+        } else if (step.chore() == Chore.REBOOT_COMMAND || act.reboots() == Reboots.ALWAYS) {
+            cluster.disturb();
+            cluster.rebootAsPlanned(step.node());
+            exit.accept(0);
+        } else {
+            after(UPDATE, () -> exit.accept(act.reboots() == Reboots.ON_REQUEST ? 3010 : 0));
+        }
+    }
+
+    private void update(UnaryOperator<Maintenance> change, Consumer<StepResult> then) {
+        Optional<Maintenance> stored =
+                view().map(view -> view.settings().maintenance().orElse(Maintenance.NONE));
+        if (stored.isEmpty()) {
+            then.accept(new StepResult.Unanswered(NOBODY));
             return;
         }
-        await(status -> MaintenanceChecks.lackOfQuorum(status, host.value()), status -> {
-            NodeStatus node = MaintenanceChecks.node(status, host.value());
-            if (MaintenanceChecks.lackOfRoom(status, host.value(), Set::of).isPresent()) {
-                hosts.push(host);
-                resume(host);
-            } else if (node.getState() == NodeState.NODE_STATE_UP) {
-                nextHost();
-            } else {
-                cluster.rebootAsPlanned(host);
-                await(now -> MaintenanceChecks.absence(now, host.value(), node.getIncarnation()), now -> resume(host));
-            }
-        });
-    }
-
-    private void resume(NodeId host) {
-        commands.accept(
-                new Act.Resume(host, FailbackMode.IMMEDIATE),
-                refusal -> await(status -> operationOn(host, status), status -> nextHost()));
-    }
-
-    /** A drain's end reaches its node's record a moment later. */
-    private static Optional<String> operationOn(NodeId host, GetStatusResponse status) {
-        boolean isBusy = MaintenanceChecks.node(status, host.value()).getDrainStatus()
-                        == io.drover.proto.v1.DrainStatus.DRAIN_STATUS_IN_PROGRESS
-                || status.getOperationsList().stream()
-                        .anyMatch(operation -> operation.getNode().equals(host.value())
-                                && operation.getState() == OperationState.OPERATION_STATE_RUNNING);
-        return isBusy ? Optional.of("an operation runs") : Optional.empty();
-    }
-
-    /** Looks at the status each second. That is planned, so that no idle time is skipped past it. */
-    private void await(Function<GetStatusResponse, Optional<String>> missing, Consumer<GetStatusResponse> then) {
-        Kernel kernel = cluster.world().kernel();
-        if (!isOver) {
-            kernel.plan(
-                    kernel.now() + SECOND,
-                    () -> view().map(view -> StatusResponses.of(view, name -> Optional.empty(), Validation.NONE)
-                                    .setCoordinator("somebody")
-                                    .build())
-                            .filter(status -> !isOver && missing.apply(status).isEmpty())
-                            .ifPresentOrElse(then, () -> await(missing, then)));
+        Maintenance next = change.apply(stored.get());
+        if (next.equals(stored.get())) {
+            then.accept(new StepResult.Stored(next));
+        } else {
+            ask(new Request.SetMaintenance(context(false), next), done -> new StepResult.Stored(next), then);
         }
+    }
+
+    private void ask(Request request, Function<AcceptedRequest, StepResult> result, Consumer<StepResult> then) {
+        cluster.disturb();
+        cluster.console()
+                .ask(
+                        request,
+                        new OperatorConsole.Answers(
+                                accepted -> then.accept(result.apply(accepted)),
+                                why -> then.accept(new StepResult.Refused(why)),
+                                why -> then.accept(new StepResult.Unanswered(why))));
+    }
+
+    private Request.Context context(boolean isDryRun) {
+        return new Request.Context("operator", "as the scenario says", isDryRun, name + "-" + ++asked);
+    }
+
+    /** Goes through the status, as the command does. */
+    private ClusterSight sight() {
+        return view().<ClusterSight>map(
+                        view -> Sights.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
+                                .setCoordinator("somebody")
+                                .build()))
+                .orElse(new ClusterSight.Unseen(NOBODY));
     }
 
     private Optional<ClusterView> view() {
         return cluster.coordinator()
                 .filter(agent -> agent.machine().agent().isResponsive())
                 .flatMap(agent -> agent.node().seat().view());
+    }
+
+    /** The moment is planned, so that no idle time is skipped past it. */
+    private void after(long nanos, Runnable action) {
+        kernel.plan(kernel.now() + nanos, () -> {
+            if (!isOver) {
+                action.run();
+            }
+        });
+    }
+
+    private void note(String text) {
+        cluster.world().journal().note("  maintenance: " + text);
     }
 }

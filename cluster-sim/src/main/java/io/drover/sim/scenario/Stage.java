@@ -61,10 +61,9 @@ public final class Stage {
         world.journal().note("* " + act);
         cluster.disturb();
         if (act instanceof Act.Command command) {
-            command(command instanceof Act.Add add ? importing(add) : command, refusal -> {});
+            command(command instanceof Act.Add add ? importing(add) : command);
         } else if (act instanceof Act.Maintenance run) {
-            night = night.filter(last -> !last.isOver())
-                    .or(() -> Optional.of(new MaintenanceNight(cluster, run.immovable(), this::command)));
+            night = night.filter(last -> !last.isOver()).or(() -> Optional.of(new MaintenanceNight(cluster, run)));
         } else if (act instanceof Act.Outside outside) {
             performOutside(outside);
         } else if (act instanceof Act.Power power) {
@@ -261,7 +260,7 @@ public final class Stage {
         }
     }
 
-    private void command(Act.Command command, Consumer<String> then) {
+    private void command(Act.Command command) {
         long at = world.kernel().now();
         cluster.disturb();
         Consumer<String> answered = refusal -> {
@@ -270,7 +269,6 @@ public final class Stage {
                     .note("  " + command + (refusal.isEmpty() ? " is accepted" : " is refused: " + refusal)
                             + " (asked at " + Journal.seconds(at) + ")");
             cluster.disturb();
-            then.accept(refusal);
         };
         RequestContext context = RequestContext.newBuilder()
                 .setActor("operator")
@@ -292,7 +290,7 @@ public final class Stage {
 
     private void repairAll() {
         ambushes.end();
-        night.ifPresent(MaintenanceNight::cancel);
+        night.ifPresent(MaintenanceNight::kill);
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();

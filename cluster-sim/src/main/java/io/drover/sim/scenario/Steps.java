@@ -2,9 +2,11 @@ package io.drover.sim.scenario;
 
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
+import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
 import io.drover.model.Immovable;
+import io.drover.model.Limits;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.StoragePlan;
@@ -148,7 +150,15 @@ final class Steps {
                 Field.optional("deadline", ScenarioValues.MOMENT),
                 FORCE,
                 IMMOVABLE);
-        add("maintenance", Act.Maintenance.class, IMMOVABLE);
+        add(
+                "maintenance",
+                Act.Maintenance.class,
+                IMMOVABLE,
+                Field.optional("reboots", ScenarioValues.constant(Reboots.values()), Reboots.ALWAYS),
+                Field.optional("limit", ScenarioValues.MOMENT, Duration.ofHours(1)),
+                Field.optional("maxFailures", ValueKind.integer(0, Limits.NODES), Limits.NODES),
+                Field.list("failsOn", cluster.node),
+                Field.optional("killedAfter", ScenarioValues.MOMENT));
         add(
                 "resume",
                 Act.Resume.class,

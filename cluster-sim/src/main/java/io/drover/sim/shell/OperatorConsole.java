@@ -25,6 +25,13 @@ public final class OperatorConsole {
 
     private final SimCluster cluster;
 
+    /** Exactly one of these is called. The last two get the reason. */
+    public record Answers(Consumer<AcceptedRequest> accepted, Consumer<String> refused, Consumer<String> unanswered) {
+        private static Answers of(Consumer<String> refusal) {
+            return new Answers(accepted -> refusal.accept(""), refusal, refusal);
+        }
+    }
+
     OperatorConsole(SimCluster cluster) {
         this.cluster = cluster;
     }
@@ -35,13 +42,18 @@ public final class OperatorConsole {
      * @param answer receives why the request was rejected or not answered; empty if it was accepted
      */
     public void submit(Request request, Consumer<String> answer) {
+        ask(request, Answers.of(answer));
+    }
+
+    /** Submits a request in the same way, for a caller that goes on with its result. */
+    public void ask(Request request, Answers answer) {
         Runnable prepare = request instanceof Request.ForceQuorum ? () -> QuorumRescue.prepare(cluster) : () -> {};
         submit(prepare, coordinator -> request, answer, 0, shift);
     }
 
     /** Submits a request that the coordinator's agent makes anew at each try. That may throw a {@link RequestException}. */
     public void submit(Function<SimAgent, Request> request, Consumer<String> answer) {
-        submit(() -> {}, request, answer, 0, shift);
+        submit(() -> {}, request, Answers.of(answer), 0, shift);
     }
 
     /** Stops retrying all pending requests. */
@@ -49,11 +61,10 @@ public final class OperatorConsole {
         shift++;
     }
 
-    private void submit(
-            Runnable prepare, Function<SimAgent, Request> request, Consumer<String> answer, int asked, int ofShift) {
+    private void submit(Runnable prepare, Function<SimAgent, Request> request, Answers answer, int asked, int ofShift) {
         Consumer<String> again = why -> {
             if (asked >= ASKS || ofShift != shift) {
-                answer.accept(why);
+                answer.unanswered().accept(why);
             } else {
                 cluster.world().kernel().after(SECOND, () -> submit(prepare, request, answer, asked + 1, ofShift));
             }
@@ -74,11 +85,12 @@ public final class OperatorConsole {
         var unused = found.whenComplete((accepted, failure) -> {
             Throwable cause = failure instanceof CompletionException ? failure.getCause() : failure;
             if (cause == null) {
-                answer.accept("");
+                answer.accepted().accept(accepted);
             } else if (cause instanceof RequestException refused
                     && refused.problem().kind() != ErrorKind.NO_COORDINATOR) {
-                answer.accept(
-                        refused.problem().what() + ": " + refused.problem().why());
+                answer.refused()
+                        .accept(refused.problem().what() + ": "
+                                + refused.problem().why());
             } else {
                 again.accept(String.valueOf(cause.getMessage()));
             }

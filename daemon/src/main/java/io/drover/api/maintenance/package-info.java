@@ -1,4 +1,4 @@
-/** What anybody may do to a maintenance run from outside the process that works through it. */
+/** What a maintenance run reads from the API, and what anybody may do to a run from outside. */
 @NullMarked
 package io.drover.api.maintenance;
 

@@ -65,7 +65,8 @@ public final class ClusterPoller {
         }
     }
 
-    private static void pause() {
+    /** Lets the time between two polls pass. An interrupt ends it with a {@link CommandException}. */
+    public static void pause() {
         try {
             // The latch is never released; this is an interruptible sleep.
             if (new CountDownLatch(1).await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {

@@ -11,7 +11,6 @@ import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
-import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.Need;
 import io.drover.model.NodeMode;
@@ -39,8 +38,6 @@ public final class Enums {
             new EnumMapping<>(AffinityRule.Kind.class, io.drover.proto.v1.AffinityKind.class);
     public static final EnumMapping<RuleScope, io.drover.proto.v1.RuleScope> RULE_SCOPE =
             new EnumMapping<>(RuleScope.class, io.drover.proto.v1.RuleScope.class);
-    public static final EnumMapping<Maintenance.Stage, io.drover.proto.v1.MaintenanceStage> MAINTENANCE_STAGE =
-            new EnumMapping<>(Maintenance.Stage.class, io.drover.proto.v1.MaintenanceStage.class);
     public static final EnumMapping<NodeMode, io.drover.proto.v1.NodeMode> NODE_MODE =
             new EnumMapping<>(NodeMode.class, io.drover.proto.v1.NodeMode.class);
     public static final EnumMapping<DrainStatus, io.drover.proto.v1.DrainStatus> DRAIN_STATUS =

@@ -1,20 +1,13 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.Maintenance;
-import io.drover.model.NodeId;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.platform.messages.SettingFields;
-import io.drover.platform.messages.Times;
-import io.drover.proto.v1.MaintenanceRecord;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 
 /**
- * Converts the placement policy, racks and maintenance runs to and from messages. Every {@code fromProto} throws {@link
+ * Converts the placement policy and racks to and from messages. Every {@code fromProto} throws {@link
  * IllegalArgumentException} if a value is invalid.
  */
 public final class PlacementCodec {
@@ -56,34 +49,5 @@ public final class PlacementCodec {
                 IdCodec.nodes(message.getNodesList()),
                 message.getLink(),
                 message.getUplink());
-    }
-
-    public static MaintenanceRecord toProto(Maintenance run) {
-        MaintenanceRecord.Builder message = MaintenanceRecord.newBuilder()
-                .setRevision(run.revision())
-                .setRunner(run.runner())
-                .addAllPending(IdCodec.values(run.pending()))
-                .setStage(Enums.MAINTENANCE_STAGE.toProto(run.stage()))
-                .setIncarnation(run.incarnation())
-                .addAllDone(IdCodec.values(run.done()))
-                .setPaused(run.isPaused());
-        run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
-        run.failed().forEach((node, why) -> message.putFailed(node.value(), why));
-        return message.build();
-    }
-
-    public static Maintenance fromProto(MaintenanceRecord message) {
-        Map<NodeId, String> failed = new HashMap<>();
-        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), why));
-        return new Maintenance(
-                message.getRevision(),
-                message.getRunner(),
-                IdCodec.nodes(message.getPendingList()),
-                Enums.MAINTENANCE_STAGE.find(message.getStage()).orElse(Maintenance.Stage.WAITING),
-                message.getIncarnation(),
-                IdCodec.nodes(message.getDoneList()),
-                failed,
-                message.getPaused(),
-                message.hasChangedAt() ? Optional.of(Times.fromProto(message.getChangedAt())) : Optional.empty());
     }
 }

@@ -6,6 +6,7 @@ import io.drover.model.FeatureLevel;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
+import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.ForcedQuorumRecord;
@@ -31,7 +32,7 @@ public final class SettingsCodec {
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
-        settings.maintenance().map(PlacementCodec::toProto).ifPresent(message::setMaintenance);
+        settings.maintenance().map(MaintenanceCodec::toProto).ifPresent(message::setMaintenance);
         HEALTH.write(HealthPolicy.SETTINGS.values(settings.health()), message.getHealthBuilder());
         return FIELDS.write(ClusterSettings.SETTINGS.values(settings), message)
                 .setLease(PolicyCodec.toProto(settings.lease()))
@@ -68,7 +69,7 @@ public final class SettingsCodec {
                 .health(HealthPolicy.SETTINGS.with(HealthPolicy.DEFAULTS, HEALTH.read(message.getHealth())))
                 .maintenance(
                         message.hasMaintenance()
-                                ? Optional.of(PlacementCodec.fromProto(message.getMaintenance()))
+                                ? Optional.of(MaintenanceCodec.fromProto(message.getMaintenance()))
                                 : Optional.empty())
                 .build();
     }

@@ -262,7 +262,9 @@ final class Samples {
                         Maintenance.Stage.WORKING,
                         2,
                         List.of(new NodeId("hv2")),
-                        Map.of(new NodeId("hv3"), "exited with 1"),
+                        Map.of(
+                                new NodeId("hv3"),
+                                new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "exited with 1")),
                         true,
                         Optional.of(Instant.ofEpochSecond(1_800_000_000))))
                 .withForcedQuorum(Optional.of(

@@ -31,7 +31,9 @@ final class MaintenanceRequests {
             return Verdicts.refused(what, "somebody else has just changed it", "drover maintenance status");
         }
         if (next.pending().size() + next.done().size() + next.failed().size() > Limits.NODES
-                || Stream.concat(Stream.of(next.runner()), next.failed().values().stream())
+                || Stream.concat(
+                                Stream.of(next.runner()),
+                                next.failed().values().stream().map(Maintenance.Setback::why))
                         .anyMatch(text -> text.length() > TEXT_MAX)) {
             return new Verdict.Refused(RequestError.of(
                     ErrorKind.USAGE,

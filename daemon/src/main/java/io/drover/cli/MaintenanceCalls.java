@@ -1,0 +1,90 @@
+package io.drover.cli;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.engine.maintenance.StepResult;
+import io.drover.model.DrainPolicy;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.CancelOperationRequest;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.DrainNodeResponse;
+import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.OperationRecord;
+import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.ResumeNodeRequest;
+import io.drover.proto.v1.SetMaintenanceRequest;
+import java.time.Duration;
+
+/** The calls of a maintenance run. They are ordinary requests, which follow the coordinator wherever it moves. */
+record MaintenanceCalls(WriteCommand command, ClusterClient client) {
+
+    /** Reads the record, and waits for a coordinator as a write does. */
+    static MaintenanceRecord read(ClusterClient client) {
+        return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
+                .getMaintenance();
+    }
+
+    void store(MaintenanceRecord run, boolean isDryRun) {
+        SetMaintenanceRequest.Builder request = SetMaintenanceRequest.newBuilder()
+                .setMaintenance(run.toBuilder().clearChangedAt());
+        command.write(
+                client,
+                (stub, context) ->
+                        stub.setMaintenance(request.setContext(context).build()),
+                isDryRun);
+    }
+
+    StepResult.Tried tryDrain(NodeId node, DrainPolicy policy, Duration limit) {
+        return new StepResult.Tried(requestDrain(node, policy, limit, true).getPlan().getBlockedList().stream()
+                .map(blocked -> new StepResult.Staying(blocked.getVm(), blocked.getReason()))
+                .toList());
+    }
+
+    StepResult drain(NodeId node, DrainPolicy policy, Duration limit) {
+        return new StepResult.Begun(new OperationId(
+                requestDrain(node, policy, limit, false).getOperation().getId()));
+    }
+
+    private DrainNodeResponse requestDrain(NodeId node, DrainPolicy policy, Duration limit, boolean isDryRun) {
+        DrainNodeRequest.Builder request =
+                DrainPolicyCodec.toRequest(policy).setNode(node.value()).setDeadline(Times.toProto(limit));
+        return command.write(
+                client,
+                (stub, context) -> stub.drainNode(request.setContext(context).build()),
+                isDryRun);
+    }
+
+    StepResult follow(OperationId id) {
+        OperationRecord drain = new OperationWatch(command.program(), client).untilEnd(id.value());
+        return new StepResult.Finished(
+                drain.getState() == OperationState.OPERATION_STATE_COMPLETED, drain.getMessage());
+    }
+
+    StepResult resume(NodeId node) {
+        ResumeNodeRequest.Builder request =
+                ResumeNodeRequest.newBuilder().setNode(node.value()).setFailback(FailbackMode.FAILBACK_MODE_IMMEDIATE);
+        String id = command.write(
+                        client,
+                        (stub, context) ->
+                                stub.resumeNode(request.setContext(context).build()),
+                        false)
+                .getOperation()
+                .getId();
+        return id.isEmpty() ? StepResult.NONE : new StepResult.Begun(new OperationId(id));
+    }
+
+    StepResult cancel(OperationId id) {
+        CancelOperationRequest.Builder request =
+                CancelOperationRequest.newBuilder().setId(id.value());
+        command.write(
+                client,
+                (stub, context) ->
+                        stub.cancelOperation(request.setContext(context).build()),
+                false);
+        return StepResult.NONE;
+    }
+}

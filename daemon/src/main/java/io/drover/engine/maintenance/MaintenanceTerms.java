@@ -1,0 +1,32 @@
+package io.drover.engine.maintenance;
+
+import io.drover.model.DrainPolicy;
+import io.drover.model.Immovable;
+import java.time.Duration;
+
+/**
+ * What an operator asks of a run. It is not stored, so whoever resumes the run says it again.
+ *
+ * @param maxFailures the run stops when more hosts than this have failed; at least 0
+ * @param limit the longest time for a command, for a drain and for each wait
+ */
+public record MaintenanceTerms(DrainPolicy policy, Reboots reboots, int maxFailures, Duration limit) {
+    /** When a host restarts during its turn. */
+    public enum Reboots {
+        NEVER,
+        /** The command restarts it. */
+        ALWAYS,
+        /** The reboot command does, if the command's exit code asks for that. */
+        ON_REQUEST
+    }
+
+    /** Whether VMs that cannot leave run on until the command says that the host needs a reboot. */
+    boolean stopsLate() {
+        return reboots == Reboots.ON_REQUEST
+                && (policy.immovable() == Immovable.SAVE || policy.immovable() == Immovable.SHUT_DOWN);
+    }
+
+    DrainPolicy policyBefore(Chore chore) {
+        return chore == Chore.COMMAND && stopsLate() ? policy.withImmovable(Immovable.RUN) : policy;
+    }
+}

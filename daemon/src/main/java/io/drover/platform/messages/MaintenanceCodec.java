@@ -1,0 +1,73 @@
+package io.drover.platform.messages;
+
+import io.drover.model.Maintenance;
+import io.drover.model.Maintenance.Setback;
+import io.drover.model.NodeId;
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.MaintenanceStage;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Converts the record of a maintenance run. It has no field for the kind of a setback: commands of every release send the
+ * record back as they have read it, and older agents refuse fields that they do not know.
+ */
+public final class MaintenanceCodec {
+    private static final EnumMapping<Maintenance.Stage, MaintenanceStage> STAGES =
+            new EnumMapping<>(Maintenance.Stage.class, MaintenanceStage.class);
+
+    private MaintenanceCodec() {}
+
+    /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */
+    public static Maintenance.Setback setback(String stored) {
+        return new Maintenance.Setback(
+                stored.startsWith(LEFT_ALONE) ? Maintenance.Setback.Kind.LEFT_ALONE : Maintenance.Setback.Kind.FAILED,
+                stored);
+    }
+
+    /** Returns a setback's text for that record, with the beginning by which every release knows its kind. */
+    public static String stored(Maintenance.Setback setback) {
+        if (setback(setback.why()).equals(setback)) {
+            return setback.why();
+        }
+        return (setback.kind() == Maintenance.Setback.Kind.LEFT_ALONE ? LEFT_ALONE : "it failed") + ": "
+                + setback.why();
+    }
+
+    private static final String LEFT_ALONE = "it was left alone";
+
+    public static MaintenanceRecord toProto(Maintenance run) {
+        MaintenanceRecord.Builder message = MaintenanceRecord.newBuilder()
+                .setRevision(run.revision())
+                .setRunner(run.runner())
+                .setStage(STAGES.toProto(run.stage()))
+                .setIncarnation(run.incarnation())
+                .setPaused(run.isPaused());
+        run.pending().forEach(node -> message.addPending(node.value()));
+        run.done().forEach(node -> message.addDone(node.value()));
+        run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
+        run.failed().forEach((node, setback) -> message.putFailed(node.value(), stored(setback)));
+        return message.build();
+    }
+
+    /**
+     * Reads a record. An empty message is a run without hosts, at revision 0.
+     *
+     * @throws IllegalArgumentException if a node's name is invalid
+     */
+    public static Maintenance fromProto(MaintenanceRecord message) {
+        Map<NodeId, Setback> failed = new HashMap<>();
+        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), setback(why)));
+        return new Maintenance(
+                message.getRevision(),
+                message.getRunner(),
+                message.getPendingList().stream().map(NodeId::new).toList(),
+                STAGES.find(message.getStage()).orElse(Maintenance.Stage.WAITING),
+                message.getIncarnation(),
+                message.getDoneList().stream().map(NodeId::new).toList(),
+                failed,
+                message.getPaused(),
+                message.hasChangedAt() ? Optional.of(Times.fromProto(message.getChangedAt())) : Optional.empty());
+    }
+}
