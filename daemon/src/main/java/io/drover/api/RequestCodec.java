@@ -434,6 +434,7 @@ public final class RequestCodec {
                 .forEach(blocked -> message.addBlocked(BlockedMove.newBuilder()
                         .setVm(blocked.vm().orElseThrow().value())
                         .setReason(blocked.why())
+                        .setObstacle(ObstacleCodec.toProto(blocked))
                         .setRemedy(blocked.remedy())));
         return message.build();
     }

@@ -2,7 +2,6 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.NodeCodec;
-import io.drover.coordination.codec.OperationCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
@@ -101,7 +100,7 @@ public final class StatusResponses {
             answer.addVms(status);
         });
         WindowsResponses.addTo(answer, view);
-        operations(view).forEach(operation -> answer.addOperations(OperationCodec.toProto(operation)));
+        operations(view).stream().map(new OperationResponses(view)::of).forEach(answer::addOperations);
         FaultMessages.setProblems(answer, diagnosis.problems());
         FaultMessages.setNews(answer, diagnosis.news());
         leaseAdvice(view.settings().lease()).ifPresent(answer::addAdvice);
@@ -122,8 +121,9 @@ public final class StatusResponses {
     }
 
     private static io.drover.proto.v1.Outlook toProto(Validation.Outlook outlook) {
-        return io.drover.proto.v1.Outlook.newBuilder()
-                .setPossible(outlook.isPossible())
+        io.drover.proto.v1.Outlook.Builder message = io.drover.proto.v1.Outlook.newBuilder();
+        outlook.obstacle().map(ObstacleCodec::toProto).ifPresent(message::setObstacle);
+        return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))
                 .setWhy(outlook.why())
                 .build();
@@ -152,16 +152,18 @@ public final class StatusResponses {
         Explanation explanation = Explanation.of(vm, view);
         ExplainVmResponse.Builder answer =
                 ExplainVmResponse.newBuilder().setVm(vm(vm, view)).addAllSentences(explanation.sentences());
+        Validation.failoverOf(vm, view).map(StatusResponses::toProto).ifPresent(answer.getVmBuilder()::setFailover);
         VmSpec.SETTINGS
                 .values(vm.spec())
                 .forEach((name, value) ->
                         answer.putSettings(name, VmSpec.SETTINGS.named(name).format(value)));
-        explanation
-                .candidates()
-                .forEach(candidate -> answer.addCandidates(CandidateNode.newBuilder()
-                        .setNode(candidate.node().value())
-                        .setPossible(candidate.possible())
-                        .setWhy(candidate.why())));
+        for (Explanation.Candidate candidate : explanation.candidates()) {
+            CandidateNode.Builder node = answer.addCandidatesBuilder()
+                    .setNode(candidate.node().value())
+                    .setPossible(candidate.possible())
+                    .setWhy(candidate.why());
+            candidate.obstacle().map(ObstacleCodec::toProto).ifPresent(node::setObstacle);
+        }
         return answer.build();
     }
 

@@ -14,6 +14,8 @@ import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.Fault;
 import io.drover.model.FaultKind;
+import io.drover.model.Labelled;
+import io.drover.model.ObstacleKind;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
@@ -73,9 +75,19 @@ final class ValidateCommand extends BaseCommand.Client {
     }
 
     private boolean isUnsafe(VmStatus vm) {
-        boolean isMeantTo =
-                vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
-        return vm.hasFailover() && !vm.getFailover().getPossible() && (isMeantTo || !names.isEmpty());
+
+        return vm.hasFailover() && !vm.getFailover().getPossible() && (isMeantToFailOver(vm) || !names.isEmpty());
+    }
+
+    private static boolean isMeantToFailOver(VmStatus vm) {
+        if (vm.getFailover().hasObstacle()) {
+            return Labelled.find(
+                            ObstacleKind.class, vm.getFailover().getObstacle().getKind())
+                    .filter(ObstacleKind::isOptOut)
+                    .isEmpty();
+        }
+        // A coordinator up to 0.3.0 names no obstacle.
+        return vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
     }
 
     private static JsonNode tree(List<VmStatus> vms, List<NodeStatus> hosts, List<String> devices) {

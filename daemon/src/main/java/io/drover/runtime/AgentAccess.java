@@ -3,6 +3,7 @@ package io.drover.runtime;
 import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
+import io.drover.api.OperationResponses;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
 import io.drover.api.access.TlsProbe;
@@ -335,13 +336,13 @@ final class AgentAccess implements ClusterAccess {
     public CompletionStage<List<OperationRecord>> operations() {
         return here(view -> view.operations().values().stream()
                 .sorted(Comparator.comparing(Operation::createdAt).reversed().thenComparing(Operation::id))
-                .map(OperationCodec::toProto)
+                .map(new OperationResponses(view)::of)
                 .toList());
     }
 
     @Override
     public CompletionStage<Optional<OperationRecord>> operation(OperationId id) {
-        return here(view -> Optional.ofNullable(view.operations().get(id)).map(OperationCodec::toProto));
+        return here(view -> Optional.ofNullable(view.operations().get(id)).map(new OperationResponses(view)::of));
     }
 
     @Override

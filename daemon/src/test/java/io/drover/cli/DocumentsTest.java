@@ -13,6 +13,7 @@ import io.drover.model.FaultKind;
 import io.drover.model.FaultRemedy;
 import io.drover.model.Labelled;
 import io.drover.model.Limits;
+import io.drover.model.ObstacleKind;
 import io.drover.model.RefusalCode;
 import io.drover.model.SettingTable;
 import io.drover.model.VmSpec;
@@ -128,8 +129,13 @@ class DocumentsTest {
                 Programs should go by these labels in [JSON](json.md), metrics and notifications, because any sentence may be
                 reworded. A label never changes. A later release may add more, and give a closer one in place of a general one.
                 """);
-        for (Class<? extends Labelled> type :
-                List.of(FaultKind.class, FaultRemedy.class, Cause.class, EventKind.class, RefusalCode.class)) {
+        for (Class<? extends Labelled> type : List.of(
+                FaultKind.class,
+                FaultRemedy.class,
+                Cause.class,
+                EventKind.class,
+                ObstacleKind.class,
+                RefusalCode.class)) {
             String source =
                     Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
             text.append("\n## " + type.getSimpleName() + "\n\n| Label | Meaning |\n|---|---|\n");
