@@ -6,8 +6,10 @@ import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.backup.BackupFile;
 import io.drover.api.maintenance.Interruption;
 import io.drover.model.ErrorKind;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.CancelMaintenanceResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetBackupResponse;
@@ -175,13 +177,12 @@ public final class ClusterServiceServer implements BindableService {
     private void status(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
         StreamObserver<GetStatusResponse> orLastKnown = Observers.of(
-                status -> out.onNext(ToDos.added(status)),
+                status -> out.onNext(FaultMessages.completed(status)),
                 failure -> {
                     if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
                         out.onError(failure);
                     } else {
-                        Observers.answer(
-                                cluster.lastKnown().thenApply(paging::of).thenApply(ToDos::added), out);
+                        Observers.answer(cluster.lastKnown().thenApply(paging::of), out);
                     }
                 },
                 out::onCompleted);
@@ -269,10 +270,11 @@ public final class ClusterServiceServer implements BindableService {
         return cluster.operation(RequestCodec.operation(id))
                 .thenApply(found -> GetOperationResponse.newBuilder()
                         .setOperation(found.orElseThrow(() -> new RequestException(RequestError.of(
-                                ErrorKind.USAGE,
-                                "there is no operation '" + id + "'",
-                                "it never existed, or it ended too long ago",
-                                "drover op list"))))
+                                        ErrorKind.USAGE,
+                                        "there is no operation '" + id + "'",
+                                        "it never existed, or it ended too long ago",
+                                        "drover op list")
+                                .coded(RefusalCode.NO_SUCH_OPERATION))))
                         .build());
     }
 }

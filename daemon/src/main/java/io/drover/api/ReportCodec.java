@@ -17,6 +17,7 @@ import io.drover.model.LeaseState;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
@@ -39,9 +40,6 @@ import java.util.TreeSet;
 
 /** Converts agent reports to and from messages. */
 public final class ReportCodec {
-    // Releases up to 0.3.0 go by these words.
-    private static final String OLDER_DEPENDENCIES = "the VMs that it starts after";
-    private static final String OLDER_UNCHECKED = "not checked yet";
 
     private ReportCodec() {}
 
@@ -139,7 +137,7 @@ public final class ReportCodec {
     }
 
     private static void add(ProbeStatus probe, ReportRequest.Builder message) {
-        String evidence = probe.isChecked() ? probe.evidence() : OLDER_UNCHECKED;
+        String evidence = probe.isChecked() ? probe.evidence() : OlderSentences.UNCHECKED;
         message.addProbes(toProto(probe).toBuilder().setEvidence(evidence))
                 .putProbesChecked(probe.name(), probe.isChecked());
     }
@@ -170,7 +168,7 @@ public final class ReportCodec {
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
-                .setWaitsFor(isForDependencies ? OLDER_DEPENDENCIES : guest.waitsFor())
+                .setWaitsFor(isForDependencies ? OlderSentences.DEPENDENCIES : guest.waitsFor())
                 .setWaitsForDependencies(isForDependencies)
                 .setWarmingUp(guest.isWarmingUp())
                 .setVitals(Enums.VITALS.toProto(guest.vitals()));
@@ -269,7 +267,7 @@ public final class ReportCodec {
                 message.hasMove() ? Optional.of(VmCodec.fromProto(message.getMove())) : Optional.empty();
         boolean isForDependencies = message.hasWaitsForDependencies()
                 ? message.getWaitsForDependencies()
-                : message.getWaitsFor().equals(OLDER_DEPENDENCIES);
+                : OlderSentences.isDependencies(message.getWaitsFor());
         return new GuestReport(
                 new VmId(message.getVm()),
                 Enums.GUEST_STATE.fromProto(message.getState()),
@@ -284,8 +282,8 @@ public final class ReportCodec {
     }
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message, ReportRequest report) {
-        boolean isChecked = report.getProbesCheckedOrDefault(
-                message.getName(), !message.getEvidence().equals(OLDER_UNCHECKED));
+        boolean isChecked =
+                report.getProbesCheckedOrDefault(message.getName(), OlderSentences.isChecked(message.getEvidence()));
         ProbeStatus.Finding unlessLasting = isChecked ? ProbeStatus.Finding.TRANSIENT : ProbeStatus.Finding.UNCHECKED;
         return new ProbeStatus(
                 message.getName(),

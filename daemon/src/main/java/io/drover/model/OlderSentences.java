@@ -12,6 +12,13 @@ import java.util.regex.Pattern;
  * The patterns describe those releases, so they stay as they are when a message is reworded. Pure.
  */
 public final class OlderSentences {
+    /** What a guest waits for, in reports, until its dependencies are ready. Older coordinators go by these words. */
+    public static final String DEPENDENCIES = "the VMs that it starts after";
+
+    /** The evidence, in reports, of a probe without a result. Older coordinators go by these words. */
+    public static final String UNCHECKED = "not checked yet";
+
+    private static final String LEFT_ALONE = "it was left alone";
     private static final String SAFE_MODE = "safe mode: the records are older than ";
 
     /** The first that fits counts. A group in a pattern is the subject. */
@@ -138,6 +145,32 @@ public final class OlderSentences {
             return RefusalCode.VM_RUNS;
         }
         return what.matches("the certificate of .* is revoked") ? RefusalCode.CERTIFICATE_REVOKED : RefusalCode.OTHER;
+    }
+
+    /** Returns whether a guest that is reported to wait for this waits for its dependencies. */
+    public static boolean isDependencies(String waitsFor) {
+        return waitsFor.equals(DEPENDENCIES);
+    }
+
+    /** Returns whether a probe with this evidence has a result. */
+    public static boolean isChecked(String evidence) {
+        return !evidence.equals(UNCHECKED);
+    }
+
+    /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */
+    public static Maintenance.Setback setback(String stored) {
+        return new Maintenance.Setback(
+                stored.startsWith(LEFT_ALONE) ? Maintenance.Setback.Kind.LEFT_ALONE : Maintenance.Setback.Kind.FAILED,
+                stored);
+    }
+
+    /** Returns a setback's text for that record, with the beginning by which every release knows its kind. */
+    public static String stored(Maintenance.Setback setback) {
+        if (setback(setback.why()).equals(setback)) {
+            return setback.why();
+        }
+        return (setback.kind() == Maintenance.Setback.Kind.LEFT_ALONE ? LEFT_ALONE : "it failed") + ": "
+                + setback.why();
     }
 
     private static Optional<NodeId> node(String name) {

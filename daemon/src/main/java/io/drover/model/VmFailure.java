@@ -9,7 +9,7 @@ import java.time.Instant;
  * @param generation the VM's generation at the time, shared by all failures during one stay on a node; 0 if unknown
  */
 public record VmFailure(Instant at, NodeId node, String reason, long generation) {
-    /** The reason of a failover, as it is stored and sent. */
+    /** Marks a failover in records and on the wire. It is part of those formats, and must not be reworded. */
     public static final String NODE_LOST = "its node was lost";
 
     /** Creates the entry of a failover. */

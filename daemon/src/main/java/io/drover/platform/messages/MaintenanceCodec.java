@@ -3,6 +3,7 @@ package io.drover.platform.messages;
 import io.drover.model.Maintenance;
 import io.drover.model.Maintenance.Setback;
 import io.drover.model.NodeId;
+import io.drover.model.OlderSentences;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MaintenanceStage;
 import java.util.HashMap;
@@ -19,24 +20,6 @@ public final class MaintenanceCodec {
 
     private MaintenanceCodec() {}
 
-    /** Returns what a text in the record of a maintenance run means. That record still has the format of those releases. */
-    public static Maintenance.Setback setback(String stored) {
-        return new Maintenance.Setback(
-                stored.startsWith(LEFT_ALONE) ? Maintenance.Setback.Kind.LEFT_ALONE : Maintenance.Setback.Kind.FAILED,
-                stored);
-    }
-
-    /** Returns a setback's text for that record, with the beginning by which every release knows its kind. */
-    public static String stored(Maintenance.Setback setback) {
-        if (setback(setback.why()).equals(setback)) {
-            return setback.why();
-        }
-        return (setback.kind() == Maintenance.Setback.Kind.LEFT_ALONE ? LEFT_ALONE : "it failed") + ": "
-                + setback.why();
-    }
-
-    private static final String LEFT_ALONE = "it was left alone";
-
     public static MaintenanceRecord toProto(Maintenance run) {
         MaintenanceRecord.Builder message = MaintenanceRecord.newBuilder()
                 .setRevision(run.revision())
@@ -47,7 +30,7 @@ public final class MaintenanceCodec {
         run.pending().forEach(node -> message.addPending(node.value()));
         run.done().forEach(node -> message.addDone(node.value()));
         run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
-        run.failed().forEach((node, setback) -> message.putFailed(node.value(), stored(setback)));
+        run.failed().forEach((node, setback) -> message.putFailed(node.value(), OlderSentences.stored(setback)));
         return message.build();
     }
 
@@ -58,7 +41,7 @@ public final class MaintenanceCodec {
      */
     public static Maintenance fromProto(MaintenanceRecord message) {
         Map<NodeId, Setback> failed = new HashMap<>();
-        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), setback(why)));
+        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), OlderSentences.setback(why)));
         return new Maintenance(
                 message.getRevision(),
                 message.getRunner(),

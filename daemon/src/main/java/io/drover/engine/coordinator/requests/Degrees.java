@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.Care;
 import io.drover.model.FeatureLevel;
 import io.drover.model.Obstacles;
+import io.drover.model.RefusalCode;
 import io.drover.model.Tie;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -36,6 +37,7 @@ final class Degrees {
         return view.settings().featureLevel() >= FeatureLevel.CARE || vm.care() == Care.PROTECTED
                 ? Optional.empty()
                 : Optional.of(Verdicts.refused(
+                        RefusalCode.FEATURE_LEVEL,
                         what,
                         "older versions of Drover would protect it all the same, and the cluster still admits them",
                         "once all nodes run this version: drover upgrade commit"));

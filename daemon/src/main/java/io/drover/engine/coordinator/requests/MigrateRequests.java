@@ -20,6 +20,7 @@ import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
 import io.drover.model.Phase;
+import io.drover.model.RefusalCode;
 import io.drover.model.StoragePlan;
 import io.drover.model.Tie;
 import io.drover.model.VmId;
@@ -154,6 +155,7 @@ final class MigrateRequests {
                 .isPresent();
         if (!request.storage().isEmpty() && isOnQemu && view.settings().featureLevel() < FeatureLevel.MACHINES) {
             return Optional.of(Verdicts.refused(
+                    RefusalCode.FEATURE_LEVEL,
                     what(vm),
                     "older versions of Drover could start it from the wrong copy of a disk, and the cluster still admits them",
                     "once all nodes run this version: drover upgrade commit"));

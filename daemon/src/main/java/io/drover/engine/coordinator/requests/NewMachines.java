@@ -5,6 +5,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.ErrorKind;
 import io.drover.model.FeatureLevel;
 import io.drover.model.MachineSpec;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -38,6 +39,7 @@ final class NewMachines {
         }
         if (view.settings().featureLevel() < FeatureLevel.MACHINES) {
             return Optional.of(Verdicts.refused(
+                    RefusalCode.FEATURE_LEVEL,
                     what,
                     "older versions of Drover would start it as another machine, and the cluster still admits them",
                     "once all nodes run this version: drover upgrade commit"));

@@ -5,6 +5,7 @@ import io.drover.engine.placement.Affinity;
 import io.drover.model.AffinityRule;
 import io.drover.model.FeatureLevel;
 import io.drover.model.Racks;
+import io.drover.model.RefusalCode;
 import io.drover.model.RuleScope;
 import io.drover.model.VmId;
 import java.util.Collections;
@@ -28,6 +29,7 @@ final class RuleChecks {
         if (view.settings().featureLevel() < FeatureLevel.RULE_SCOPES
                 && added.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
             return Optional.of(Verdicts.refused(
+                    RefusalCode.FEATURE_LEVEL,
                     what,
                     "older versions of Drover would apply the rule to hosts, and the cluster still admits them",
                     "once all nodes run this version: drover upgrade commit"));
