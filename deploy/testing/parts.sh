@@ -94,13 +94,14 @@ classes_changed_since() { # COMMIT
 }
 
 run_usual() {
-    local formatter base status=0 checks=()
+    local formatter base changed status=0 checks=()
     # The compiler leaves one processor free. Two Mavens must not download at once.
     check_format --offline &>/dev/null &
     formatter=$!
-    # Error Prone takes longer than all other compiling together.
+    # Error Prone is slow, so it leaves out the tests that CI has checked.
     if base=$(checked_commit); then
-        checks=("-Derrorprone.excluded=(?!.*/($(classes_changed_since "$base" | paste -sd '|' -))[.]java).*")
+        changed=$(classes_changed_since "$base" | paste -sd "|" -)
+        checks=("-Derrorprone.excluded=.*/generated-sources/.*|(?!.*/($changed)[.]java).*/src/test/.*")
     fi
     maven "${checks[@]}" -Dtest.tags='smoke | !(search | extended | laboratory)' -Dtest.parallelism=8 \
         -Dfuzz.seeds=10 -Dcontract.seeds=10 -Darchive.skip "$brief_jvm" package || status=1
