@@ -103,7 +103,7 @@ run_usual() {
         changed=$(classes_changed_since "$base" | paste -sd "|" -)
         checks=("-Derrorprone.excluded=.*/generated-sources/.*|(?!.*/($changed)[.]java).*/src/test/.*")
     fi
-    maven "${checks[@]}" -Dtest.tags='smoke | !(search | extended | laboratory)' -Dtest.parallelism=8 \
+    maven "${checks[@]}" -Dtest.tags='smoke | !(search | extended | laboratory)' -Dtest.parallelism=6 \
         -Dfuzz.seeds=10 -Dcontract.seeds=10 -Darchive.skip "$brief_jvm" package || status=1
     # The second run fetches the formatter if that was missing, and says what is wrong.
     wait "$formatter" || check_format || status=1
