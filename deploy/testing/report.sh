@@ -43,7 +43,7 @@ print_left_out() { # PART...
         fold -s -w 110 <<<"${*//,/ }" | sed 's/^/    /'
     fi
     ! checked_commit >/dev/null ||
-        echo "  Error Prone and NullAway on the files that are the same in origin; CI=true deploy/test checks all"
+        echo "  Error Prone on the tests that are the same in origin; CI=true deploy/test checks all"
     skipped=$(read_reports '
         /<testcase / { name = attribute("classname"); sub(/.*\./, "", name); sub(/\[.*/, "", name) }
         /<skipped/ { print name }' | sort | uniq -c | awk '{ printf "%s (%s) ", $2, $1 }')
