@@ -14,6 +14,7 @@ import io.drover.model.VmRecord;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.Machine;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -39,7 +40,7 @@ final class NothingInVain extends Invariant {
     private final Map<OperationId, Long> decidedAt = new HashMap<>();
     private long changedAt;
 
-    /** When a node last joined. That brings room which a move under way could not count on. */
+    /** When a node last joined, or got its guard back. That brings room which a move under way could not count on. */
     private long joinedAt = -1;
 
     private record Taking(long at, OperationId operation) {}
@@ -65,6 +66,13 @@ final class NothingInVain extends Invariant {
             } else if (change.before() instanceof VmRecord before && change.after() instanceof VmRecord after) {
                 changed(before, after, now);
             }
+        }
+    }
+
+    @Override
+    void look(long now) {
+        if (cluster.world().machines().stream().anyMatch(Machine::isGuardLost)) {
+            joinedAt = now;
         }
     }
 

@@ -84,13 +84,15 @@ public final class Stage {
         }
     }
 
-    /** An operator gives the identifier of a VM that no host has registered, so that it is registered from its files. */
+    /** An operator gives the identifier of a VM that has a namesake, or that is to be registered from its files. */
     private Act.Add importing(Act.Add add) {
         VmId vm = add.spec().id();
         boolean isImported = world.hasRegistrations()
                 && world.machines().stream()
                         .allMatch(host -> host.hypervisor().state(vm).isEmpty());
-        VmSpec spec = isImported ? add.spec().withHypervisorId(SimDefinitions.identifierOf(vm)) : add.spec();
+        VmSpec spec = isImported || world.outsider().bystanders().hasNamesake(vm)
+                ? add.spec().withHypervisorId(SimDefinitions.identifierOf(vm))
+                : add.spec();
         return new Act.Add(spec, add.node(), add.isRunning(), add.isConfirmedOff());
     }
 

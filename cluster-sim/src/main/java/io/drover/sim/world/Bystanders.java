@@ -60,6 +60,11 @@ public final class Bystanders {
         return all.containsKey(vm);
     }
 
+    /** Returns whether one of them has the name of a VM. */
+    public boolean hasNamesake(VmId vm) {
+        return all.values().stream().anyMatch(bystander -> bystander.name.equals(vm));
+    }
+
     /** Returns what a host calls a guest, if that is a bystander; otherwise the VM's name in the cluster. */
     VmId nameOf(VmId vm) {
         Bystander bystander = all.get(vm);

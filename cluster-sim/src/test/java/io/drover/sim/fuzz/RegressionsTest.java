@@ -39,6 +39,27 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "answer-to-a-join-comes-late.yaml",
+                    new PlantedMistake(
+                            "the lease of the last incarnation is no sign of life",
+                            "engine.coordinator.view.SignsOfLife",
+                            "lastRenewal(node, view, 0)",
+                            "lastRenewal(node, view)")),
+            Map.entry(
+                    "guard-saves-a-vm-that-was-moved-by-hand.yaml",
+                    new PlantedMistake(
+                            "a stray that is saved was saved by a person",
+                            "engine.agent.OutsideActs",
+                            "vm.saver == Saver.GUARD",
+                            "false")),
+            Map.entry(
+                    "guard-pauses-a-vm-that-was-resumed-by-hand.yaml",
+                    new PlantedMistake(
+                            "the guard does not say whom it has paused",
+                            "node.guard.Guard",
+                            "page.setPaused(vm);",
+                            "")),
+            Map.entry(
                     "save-lands-after-its-agent.yaml",
                     new PlantedMistake(
                             "a save that was given up is forgotten with its agent",

@@ -57,7 +57,7 @@ final class ActionResults {
         becomes(vm, action);
         if (action.kind() == PendingAction.Kind.SET_ASIDE && vm.hold.state() == GuestHold.State.PERSON) {
             // Whoever paused it does not want it to run.
-            vm.stay().isSavedByOthers = true;
+            vm.saver = Saver.OTHERS;
         }
         if (!vm.is(GuestState.PAUSED)) {
             // The next poll finds no change, so it would not end the hold.

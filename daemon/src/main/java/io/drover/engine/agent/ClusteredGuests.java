@@ -109,6 +109,8 @@ final class ClusteredGuests {
     Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
         VmRecord record = seen.record();
         if (isOneOfSeveral(vm, record)) {
+            vm.stay().trouble =
+                    "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
             return Optional.of(new Duty.LeaveAlone());
         }
         if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.session.isOpen()) {

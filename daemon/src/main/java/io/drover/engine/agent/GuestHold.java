@@ -64,6 +64,13 @@ final class GuestHold {
         state = state.to(mayBeByPerson() ? State.PERSON : State.AS_MARKED);
     }
 
+    /** Notes that the guard found the guest running, so that a person's pause is over. */
+    void pausedByGuard() {
+        if (state == State.PERSON) {
+            state = state.to(State.AS_MARKED);
+        }
+    }
+
     /** Notes that the guest has changed, and is not paused. */
     void released() {
         state = state.to(State.AS_MARKED);

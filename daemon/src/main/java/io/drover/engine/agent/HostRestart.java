@@ -4,6 +4,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.OutsideAct;
 import io.drover.model.OutsideAct.Kind;
 import io.drover.model.Phase;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
@@ -34,7 +35,7 @@ final class HostRestart {
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
         if (core.now.isBefore(settledAt)) {
-            vm.evaluateAt = settledAt;
+            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, settledAt);
             return Optional.empty();
         }
         return Optional.of(new Duty.Store(

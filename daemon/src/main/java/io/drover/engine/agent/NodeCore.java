@@ -184,6 +184,8 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.GuardHolds guard) {
             core.isHeldByGuard = guard.isSo();
             core.allChanged();
+        } else if (event instanceof NodeEvent.PausedByGuard paused) {
+            core.tracked(paused.vm()).hold.pausedByGuard();
         } else if (event instanceof NodeEvent.Surveyed surveyed) {
             surveys.answered(surveyed.id(), surveyed.survey());
         } else if (event instanceof NodeEvent.HostLeaves leaves) {

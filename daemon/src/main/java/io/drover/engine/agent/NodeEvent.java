@@ -181,6 +181,9 @@ public sealed interface NodeEvent {
     /** Whether the guard has just found that no guest runs here. It goes on watching them while this is so. */
     record GuardHolds(boolean isSo) implements NodeEvent {}
 
+    /** The guard has paused a guest. Somebody may have resumed it so briefly that no poll has seen it run. */
+    record PausedByGuard(VmId vm) implements NodeEvent {}
+
     /** The coordinator says that the source of this attempt is gone, so no offer will come. */
     record SourceGone(VmId vm, OperationId operation, int attempt) implements Recurring {}
 }

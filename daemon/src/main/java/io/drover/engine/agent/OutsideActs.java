@@ -54,10 +54,17 @@ final class OutsideActs {
         }
         if (before == null || now == null || before.state() != now.state()) {
             vm.sight.outdateSurveys(core.lastId());
-            boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.lease.isMarked() || core.isHostLeaving;
-            vm.stay().isSavedByOthers =
-                    vm.is(GuestState.SAVED) && before != null && before.state().isInMemory() && !mayBeOwn;
+            vm.saver = vm.is(GuestState.SAVED) && !isFirstPoll ? saver(core, vm, before) : Saver.AS_RECORDED;
         }
+    }
+
+    private static Saver saver(CoreState core, TrackedVm vm, @Nullable GuestStatus before) {
+        boolean wasInMemory = before != null && before.state().isInMemory();
+        if (core.lease.isMarked() && (wasInMemory || before == null)) {
+            return Saver.GUARD;
+        }
+        boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.isHostLeaving;
+        return wasInMemory && !mayBeOwn ? Saver.OTHERS : Saver.AS_RECORDED;
     }
 
     /** A placed VM that vanishes changes its record, and that is told. */
@@ -192,11 +199,13 @@ final class OutsideActs {
     }
 
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
-        if (record.has(Kind.SAVED)) {
-            vm.stay().isSavedByOthers = false;
+        if (record.has(Kind.SAVED) && vm.saver == Saver.GUARD) {
+            return store(record.withoutOutsideAct(), "was saved for the lease, and is to run again");
+        } else if (record.has(Kind.SAVED)) {
+            vm.saver = Saver.AS_RECORDED;
             return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
         }
-        return vm.stay().isSavedByOthers && core.followsOthers() && Duties.isToRun(record)
+        return vm.saver == Saver.OTHERS && core.followsOthers() && Duties.isToRun(record)
                 ? store(
                         record.withOutsideAct(Kind.SAVED, core.self, core.now),
                         "was saved by somebody else, and stays so")

@@ -155,7 +155,7 @@ final class SelfFencing {
     /** Returns whether a guest was saved for the lease, although its VM is only watched by now. Drover undoes that. */
     boolean isSavedByMistake(TrackedVm vm, VmRecord record) {
         boolean isWantedHere = record.phase().nodes().contains(core.self) && Duties.isToRun(record);
-        boolean isByOthers = vm.stay().isSavedByOthers || record.has(OutsideAct.Kind.SAVED);
+        boolean isByOthers = vm.saver == Saver.OTHERS || record.has(OutsideAct.Kind.SAVED);
         return vm.is(GuestState.SAVED)
                 && record.spec().isWatched()
                 && !clustered.isOfOthers(vm)

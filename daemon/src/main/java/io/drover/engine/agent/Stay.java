@@ -13,9 +13,6 @@ final class Stay {
     /** The VM's current problem on this node, for people; empty if it has none. */
     String trouble = "";
 
-    /** The guest was saved, not by Drover, and its record does not say so yet. */
-    boolean isSavedByOthers;
-
     /** The takeover that was asked for last; null if none was. */
     @Nullable
     Takeover askedTakeover;

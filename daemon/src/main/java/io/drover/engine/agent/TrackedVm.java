@@ -36,6 +36,7 @@ final class TrackedVm {
     final Sight sight = new Sight();
     final GuestHold hold = new GuestHold();
     final Escalation escalation = new Escalation();
+    Saver saver = Saver.AS_RECORDED;
 
     // ---- its start
     final StartGate gate = new StartGate();
@@ -89,6 +90,7 @@ final class TrackedVm {
         SeenVm before = record();
         if (before == null || before.record().generation() != found.record().generation()) {
             stay = new Stay();
+            saver = saver == Saver.OTHERS ? Saver.AS_RECORDED : saver;
             handOver.ownerChanged();
         }
         known.found(found, request, self);

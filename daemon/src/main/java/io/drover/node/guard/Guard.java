@@ -299,6 +299,7 @@ public final class Guard {
         }
         // The agent may have regained its lease and cleared the mark while the host was pausing this guest.
         page.setHeld(true);
+        page.setPaused(vm);
         watch.held(vm, loop.nanos());
         holding.done(vm::equals, loop.nanos());
         tell(

@@ -1,12 +1,14 @@
 package io.drover.node.guard;
 
 import io.drover.engine.guard.Deadlines;
+import io.drover.model.VmId;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Shared memory between agent and guard. Neither ever waits for the other, and a process that is killed or suspended
@@ -45,8 +47,9 @@ public final class GuardPage {
     private static final int AT_STILL = 136;
     private static final int AT_LIST = 144;
 
+    private static final int AT_PAUSED = 152;
     /** One past the last word that is in use. */
-    private static final int END = 152;
+    private static final int END = 160;
 
     /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
@@ -139,6 +142,17 @@ public final class GuardPage {
         set(AT_HELD, held ? 1 : 0);
     }
 
+    /** Records that the guard has paused a running guest. The next one replaces it. */
+    public void setPaused(VmId vm) {
+        set(AT_PAUSED, mark(vm.value()));
+    }
+
+    /** Returns a test for the guest that the guard paused last; empty if it has paused none since the last call. */
+    public Optional<Predicate<VmId>> takePaused() {
+        long paused = (long) WORD.getAndSet(page, AT_PAUSED, 0L);
+        return paused == 0 ? Optional.empty() : Optional.of(vm -> mark(vm.value()) == paused);
+    }
+
     /** Returns whether the agent stopped on request and has not restarted. */
     public boolean isStopped() {
         return get(AT_STOPPED) != 0;
@@ -191,8 +205,8 @@ public final class GuardPage {
         set(AT_VERSION, 0);
     }
 
-    private static long mark(String version) {
-        return 1L << Integer.SIZE | Integer.toUnsignedLong(version.hashCode());
+    private static long mark(String text) {
+        return 1L << Integer.SIZE | Integer.toUnsignedLong(text.hashCode());
     }
 
     /** Returns the last observed wall-clock time of the monotonic clock's zero, in Unix seconds, or 0 if unset. */

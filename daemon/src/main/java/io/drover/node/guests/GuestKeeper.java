@@ -241,6 +241,7 @@ public final class GuestKeeper {
             toldMark = isMarked;
             give(new NodeEvent.HoldMarkChanged(isMarked));
         }
+        lease.takePausedByGuard().ifPresent(vm -> give(new NodeEvent.PausedByGuard(vm)));
         if (lease.isRevoked() && !toldRevoked) {
             toldRevoked = true;
             give(new NodeEvent.Revoked());

@@ -6,6 +6,7 @@ import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalNote;
+import io.drover.model.VmId;
 import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.guard.GuardPage;
@@ -24,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -336,6 +338,11 @@ public final class LeaseKeeper {
     /** Returns whether the guard has just found that no guest runs here. */
     public boolean areGuestsHeldByGuard() {
         return guard.holdsGuests(loop.nanos());
+    }
+
+    /** See {@link GuardPage#takePaused}. */
+    public Optional<Predicate<VmId>> takePausedByGuard() {
+        return page.takePaused();
     }
 
     /** Tells the guard that the list of protected guests has changed. */

@@ -3,6 +3,7 @@ package io.drover.node.lease;
 import io.drover.engine.agent.InheritedLease;
 import io.drover.model.LeaseState;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.VmId;
 import io.drover.node.port.Disk;
 import java.time.Instant;
 import java.util.Optional;
@@ -45,6 +46,13 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
     /** Returns whether the guard has just found that no guest runs here. */
     public boolean areGuestsHeldByGuard() {
         return keeper.areGuestsHeldByGuard();
+    }
+
+    /** Returns the protected guest that the guard paused last, if it has paused one since the last call. */
+    public Optional<VmId> takePausedByGuard() {
+        return keeper.takePausedByGuard()
+                .flatMap(isPaused ->
+                        guests().entries().keySet().stream().filter(isPaused).findFirst());
     }
 
     /** Sets or clears the hold mark. Once this returns, the change outlives the process. */

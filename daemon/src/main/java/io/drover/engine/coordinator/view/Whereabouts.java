@@ -105,9 +105,14 @@ public sealed interface Whereabouts {
         }
         // A guest paused on lease loss resumes only after its record is read. A node that cannot read records must not
         // put more guests under its lease.
-        return !isListed && NodeStates.of(node, view) == NodeState.ISOLATED
-                ? new RunsUnheld(node.id(), "runs it, and " + NodeStates.isolated(node, view), false)
-                : new RunsUnheld(node.id(), "runs it, and has not said yet that its lease holds it", true);
+        if (!isListed && NodeStates.of(node, view) == NodeState.ISOLATED) {
+            return new RunsUnheld(node.id(), "runs it, and " + NodeStates.isolated(node, view), false);
+        }
+        String trouble = guest.map(GuestReport::message).orElse("");
+        return new RunsUnheld(
+                node.id(),
+                "runs it, and has not said yet that its lease holds it" + (trouble.isEmpty() ? "" : ": " + trouble),
+                true);
     }
 
     private static Optional<Whereabouts> doubt(ClusterView view, VmId vm, NodeView node, boolean isNew) {
