@@ -50,7 +50,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a stray that is saved was saved by a person",
                             "engine.agent.OutsideActs",
-                            "vm.saver == Saver.GUARD",
+                            "vm.saver == Saver.LEASE",
                             "false")),
             Map.entry(
                     "guard-pauses-a-vm-that-was-resumed-by-hand.yaml",

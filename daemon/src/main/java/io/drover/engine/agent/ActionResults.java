@@ -55,9 +55,9 @@ final class ActionResults {
             return;
         }
         becomes(vm, action);
-        if (action.kind() == PendingAction.Kind.SET_ASIDE && vm.hold.state() == GuestHold.State.PERSON) {
+        if (action.kind() == PendingAction.Kind.SET_ASIDE) {
             // Whoever paused it does not want it to run.
-            vm.saver = Saver.OTHERS;
+            vm.saver = vm.hold.state() == GuestHold.State.PERSON ? Saver.OTHERS : Saver.LEASE;
         }
         if (!vm.is(GuestState.PAUSED)) {
             // The next poll finds no change, so it would not end the hold.

@@ -61,7 +61,7 @@ final class OutsideActs {
     private static Saver saver(CoreState core, TrackedVm vm, @Nullable GuestStatus before) {
         boolean wasInMemory = before != null && before.state().isInMemory();
         if (core.lease.isMarked() && (wasInMemory || before == null)) {
-            return Saver.GUARD;
+            return Saver.LEASE;
         }
         boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.isHostLeaving;
         return wasInMemory && !mayBeOwn ? Saver.OTHERS : Saver.AS_RECORDED;
@@ -199,7 +199,7 @@ final class OutsideActs {
     }
 
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
-        if (record.has(Kind.SAVED) && vm.saver == Saver.GUARD) {
+        if (record.has(Kind.SAVED) && vm.saver == Saver.LEASE) {
             return store(record.withoutOutsideAct(), "was saved for the lease, and is to run again");
         } else if (record.has(Kind.SAVED)) {
             vm.saver = Saver.AS_RECORDED;

@@ -4,8 +4,8 @@ package io.drover.engine.agent;
 enum Saver {
     /** The guest is not saved, or its record decides whether it stays so. */
     AS_RECORDED,
-    /** The guard has, for the lease. It runs again, even if the coordinator took that for a person's wish. */
-    GUARD,
+    /** The agent or the guard has, for the lease. It runs again, even if its record has a person's earlier save. */
+    LEASE,
     /** A person or another program has, and its record does not say so yet. */
     OTHERS
 }
