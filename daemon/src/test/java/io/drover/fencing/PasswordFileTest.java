@@ -11,6 +11,7 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class PasswordFileTest {
@@ -32,21 +33,21 @@ class PasswordFileTest {
     }
 
     @ParameterizedTest(name = "[{index}]")
-    @ValueSource(strings = {"", "\n", "s3cret\naction=on", "s3cret\n\n", "s3\tcret", "s3\0cret", "s3\rcret"})
+    @ValueSource(strings = {"s3cret\naction=on", "s3\tcret", "s3\0cret", "s3\rcret"})
     void anythingElseThanOneLineIsRefusedWithoutBeingShown(String content) throws IOException {
         Path file = write(content);
 
         assertThatExceptionOfType(FencingException.class)
                 .isThrownBy(() -> new PasswordFile(file, ANY).read())
                 .withMessage("password file " + file
-                        + ": is not one line of text (expected: the password, at most 1024 bytes of UTF-8)")
+                        + ": is not one line of text (expected: the secret, in at most 8192 bytes of UTF-8 or UTF-16)")
                 .withNoCause();
     }
 
     @Test
     void fileThatIsNoTextOrTooLongIsRefused() throws IOException {
-        Path binary = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfe, 's', '3'});
-        Path large = write("x".repeat(1025));
+        Path binary = Files.write(folder.resolve("binary"), new byte[] {'s', (byte) 0xe4, 's', '3'});
+        Path large = write("x".repeat(8193));
 
         for (Path file : new Path[] {binary, large}) {
             assertThatExceptionOfType(FencingException.class)
@@ -109,5 +110,23 @@ class PasswordFileTest {
 
     private Path write(String content) throws IOException {
         return Files.writeString(folder.resolve("password"), content);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"UTF-8", "UTF-16LE", "UTF-16BE"})
+    void passwordIsReadAsPowerShellSavesIt(String encoding) throws IOException {
+        Path file = Files.write(folder.resolve("password"), "\ufeffpäss\r\n\r\n".getBytes(encoding));
+
+        assertThat(new PasswordFile(file, ANY).read().reveal()).isEqualTo("päss");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', is empty", "01000000d08c9ddf0115d1118c7a, is encrypted by PowerShell"})
+    void fileThatWouldOnlyLockTheAccountIsRefused(String content, String why) throws IOException {
+        Path file = write(content + "\r\n");
+
+        assertThatExceptionOfType(FencingException.class)
+                .isThrownBy(() -> new PasswordFile(file, ANY).read())
+                .withMessageContaining(why);
     }
 }
