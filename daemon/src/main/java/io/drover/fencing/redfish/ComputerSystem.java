@@ -23,10 +23,17 @@ record ComputerSystem(String path, JsonNode resource) {
                 .filter(uuid -> !uuid.toString().equalsIgnoreCase(text("UUID")))
                 .ifPresent(uuid -> differences.add("its UUID is '" + text("UUID") + "' (expected: " + uuid + ")"));
         enrolled.serial()
-                .filter(serial -> !serial.equals(text("SerialNumber")))
+                // Dell has the service tag in SKU. Other makers have the model there, which many systems share.
+                .filter(serial -> !serial.equals(text("SerialNumber"))
+                        && !(text("Manufacturer").startsWith("Dell") && serial.equals(text("SKU"))))
                 .ifPresent(serial -> differences.add(
                         "its SerialNumber is '" + text("SerialNumber") + "' (expected: " + serial + ")"));
         return differences.isEmpty() ? Optional.empty() : Optional.of(path + ": " + String.join(", ", differences));
+    }
+
+    /** Says what the system can be enrolled with. */
+    String identity() {
+        return "SerialNumber '" + text("SerialNumber") + "', UUID '" + text("UUID") + "'";
     }
 
     /** Returns the power state the controller reports, or unknown if the system is absent. */

@@ -2,9 +2,12 @@ package io.drover.fencing.redfish;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.drover.fencing.FencingException;
+import io.drover.fencing.redfish.ServiceConnection.Answer;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostFinding;
 import io.drover.platform.remote.RemoteText;
+import java.net.HttpURLConnection;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -14,99 +17,175 @@ import java.util.Set;
 
 /**
  * Walks from a system to its parts, and collects those that are not well. A roll-up cannot be trusted to show them, and
- * does not name them. Used once, by one thread.
+ * does not name them. A part that cannot be read hides no other. Used once, by one thread.
  */
 final class HealthWalk {
-    /** The links that lead to parts, and the lists that hold them. Older controllers have only Power and Thermal. */
-    private static final List<String> PARTS = List.of(
-            "Members",
-            "Processors",
-            "Memory",
-            "Storage",
-            "SimpleStorage",
-            "Drives",
-            "Devices",
-            "PowerSubsystem",
-            "PowerSupplies",
-            "ThermalSubsystem",
-            "Fans",
-            "Power",
-            "Thermal",
-            "Temperatures");
+    /**
+     * A link that leads to parts, or a list that holds them.
+     *
+     * @param noun what one of them is called
+     * @param worst a warning if the host works on without one of them
+     */
+    private record Kind(String key, String noun, HealthLevel worst) {}
 
-    /** One of these can fail while the host works on, because there are several. */
-    private static final Set<String> REDUNDANT = Set.of("PowerSupplies", "Fans", "Drives", "Devices");
+    private static final Kind SYSTEM = new Kind("", "system", HealthLevel.CRITICAL);
 
-    private static final int READS_MAX = 256;
+    /** What can be critical comes first, in case the time runs out. Older controllers have only Power and Thermal. */
+    private static final List<Kind> KINDS = List.of(
+            new Kind("Processors", "processor", HealthLevel.CRITICAL),
+            new Kind("Memory", "memory module", HealthLevel.CRITICAL),
+            new Kind("Storage", "storage", HealthLevel.CRITICAL),
+            new Kind("StorageControllers", "storage controller", HealthLevel.CRITICAL),
+            new Kind("Controllers", "storage controller", HealthLevel.CRITICAL),
+            new Kind("SimpleStorage", "storage", HealthLevel.CRITICAL),
+            new Kind("Drives", "drive", HealthLevel.WARNING),
+            new Kind("Volumes", "volume", HealthLevel.WARNING),
+            new Kind("Devices", "drive", HealthLevel.WARNING),
+            new Kind("PowerSubsystem", "power subsystem", HealthLevel.CRITICAL),
+            new Kind("PowerSupplies", "power supply", HealthLevel.WARNING),
+            new Kind("ThermalSubsystem", "cooling", HealthLevel.CRITICAL),
+            new Kind("Fans", "fan", HealthLevel.WARNING),
+            new Kind("Power", "power subsystem", HealthLevel.CRITICAL),
+            new Kind("Thermal", "cooling", HealthLevel.CRITICAL),
+            new Kind("Temperatures", "temperature", HealthLevel.CRITICAL));
+
+    /** The links that lead to one resource and not to a list. */
+    private static final Set<String> SINGLE = Set.of("PowerSubsystem", "ThermalSubsystem", "Power", "Thermal");
+
+    private static final int READS_MAX = 512;
 
     private final Session session;
     private final Set<String> read = new HashSet<>();
     private final Map<String, HostFinding> findings = new LinkedHashMap<>();
+    private final List<String> unread = new ArrayList<>();
 
-    private HealthWalk(Session session) {
+    /** Whether the service gives a list with its parts in one answer. */
+    private boolean expands;
+
+    private boolean isOver;
+
+    private HealthWalk(Session session, JsonNode root) {
         this.session = session;
+        this.expands = root.at("/ProtocolFeaturesSupported/ExpandQuery/NoLinks").asBoolean();
     }
 
-    static List<HostFinding> of(Session session, ComputerSystem system) {
-        HealthWalk walk = new HealthWalk(session);
+    static List<HostFinding> of(Session session, ComputerSystem system, JsonNode root) {
+        HealthWalk walk = new HealthWalk(session, root);
         List<JsonNode> wholes = new ArrayList<>(List.of(system.resource()));
-        system.resource().at("/Links/Chassis").forEach(link -> wholes.add(walk.resolved(link)));
-        wholes.forEach(whole -> walk.partsOf(whole, HealthLevel.CRITICAL));
+        walk.partsOf(system.resource(), SYSTEM, HealthLevel.CRITICAL);
+        for (JsonNode link : system.resource().at("/Links/Chassis")) {
+            JsonNode chassis = walk.resolved(link, false);
+            wholes.add(chassis);
+            walk.partsOf(chassis, SYSTEM, HealthLevel.CRITICAL);
+        }
         if (walk.findings.isEmpty()) {
             // Without the part, it is not known whether moving the VMs would help.
-            wholes.forEach(whole -> walk.note(whole, HealthLevel.WARNING, "Health", "HealthRollup"));
+            wholes.forEach(whole -> walk.note(whole, SYSTEM, HealthLevel.WARNING, "Health", "HealthRollup"));
         }
-        return List.copyOf(walk.findings.values());
+        List<HostFinding> all = new ArrayList<>(walk.findings.values());
+        if (!walk.unread.isEmpty()) {
+            String more = walk.unread.size() == 1 ? "" : ", and " + (walk.unread.size() - 1) + " more";
+            all.add(new HostFinding(HealthLevel.HEALTHY, "not read: " + walk.unread.get(0) + more));
+        }
+        return all;
     }
 
-    private void partsOf(JsonNode whole, HealthLevel worst) {
-        for (String kind : PARTS) {
-            JsonNode found = whole.path(kind);
-            HealthLevel limit = REDUNDANT.contains(kind) ? HealthLevel.WARNING : worst;
+    private void partsOf(JsonNode whole, Kind own, HealthLevel worst) {
+        whole.path("Members").forEach(member -> visit(resolved(member, false), own, worst));
+        if (whole.hasNonNull("Members@odata.nextLink")) {
+            partsOf(fetch(whole.path("Members@odata.nextLink").asText(), false), own, worst);
+        }
+        for (Kind kind : KINDS) {
+            JsonNode found = whole.path(kind.key);
+            HealthLevel limit = isOneDrive(whole) ? HealthLevel.WARNING : worst.atMost(kind.worst);
             // The supplies are listed in both forms.
-            boolean isOutdated = kind.equals("Power") && whole.has("PowerSubsystem");
+            boolean isOutdated = kind.key.equals("Power") && whole.has("PowerSubsystem");
             if (found.isArray()) {
-                found.forEach(part -> visit(resolved(part), limit));
+                found.forEach(part -> visit(resolved(part, false), kind, limit));
             } else if (found.isObject() && !isOutdated) {
-                visit(resolved(found), limit);
+                visit(resolved(found, !SINGLE.contains(kind.key)), kind, limit);
             }
         }
     }
 
-    private void visit(JsonNode part, HealthLevel worst) {
+    /** HPE lists each NVMe drive as a storage with a controller of its own. */
+    private static boolean isOneDrive(JsonNode storage) {
+        return storage.path("Drives").size() == 1
+                && storage.path("Drives").isArray()
+                && storage.path("Name").asText().startsWith("NVMe");
+    }
+
+    private void visit(JsonNode part, Kind kind, HealthLevel worst) {
         if (!part.at("/Status/State").asText().equals("Absent")) {
             // What holds other parts only repeats what they say.
-            boolean isWhole = PARTS.stream().anyMatch(part::has);
+            boolean isWhole = part.has("Members") || KINDS.stream().anyMatch(each -> part.has(each.key));
             int before = findings.size();
-            partsOf(part, worst);
+            partsOf(part, kind, worst);
             if (findings.size() == before) {
-                note(part, isWhole ? HealthLevel.WARNING : worst, "Health");
+                note(part, kind, isWhole ? HealthLevel.WARNING : worst, "Health");
             }
         }
     }
 
     /** Returns the resource that a link leads to; a part that is given in full stays as it is. */
-    private JsonNode resolved(JsonNode link) {
+    private JsonNode resolved(JsonNode link, boolean isList) {
         String path = link.path("@odata.id").asText();
-        if (link.size() > 1 || path.isEmpty() || path.contains("#")) {
-            return link;
-        }
-        return read.size() < READS_MAX && read.add(path) ? session.find(path) : MissingNode.getInstance();
+        return link.size() > 1 || path.isEmpty() || path.contains("#") ? link : fetch(path, isList);
     }
 
-    private void note(JsonNode part, HealthLevel worst, String... keys) {
-        String name = RemoteText.of(part.path("Name").asText("a part"));
-        String id = RemoteText.of(part.path("Id").asText(""));
-        String label = id.isEmpty() || name.contains(id) ? name : name + " " + id;
+    private JsonNode fetch(String path, boolean isList) {
+        if (isOver || read.size() >= READS_MAX || !read.add(path)) {
+            return MissingNode.getInstance();
+        }
+        try {
+            Answer answer = answer(path, isList);
+            if (answer.isResource()) {
+                return answer.body();
+            } else if (answer.status() != HttpURLConnection.HTTP_NOT_FOUND) {
+                unread.add(RemoteText.of(path) + " (" + answer.words() + ")");
+            }
+        } catch (FencingException e) {
+            unread.add(RemoteText.of(String.valueOf(e.getMessage())));
+            isOver = session.deadline().isPassed() || Thread.currentThread().isInterrupted();
+        }
+        return MissingNode.getInstance();
+    }
+
+    private Answer answer(String path, boolean isList) {
+        if (expands && isList) {
+            Answer expanded = session.ask(path + "?$expand=.");
+            if (expanded.isResource()) {
+                return expanded;
+            }
+            Answer plain = session.ask(path);
+            expands = !plain.isResource();
+            return plain;
+        }
+        return session.ask(path);
+    }
+
+    private void note(JsonNode part, Kind kind, HealthLevel worst, String... keys) {
+        String label = label(part, kind);
         for (String key : keys) {
             String health = part.path("Status").path(key).asText();
             if (health.equals("Critical") || health.equals("Warning")) {
                 HealthLevel level = health.equals("Critical") ? worst : HealthLevel.WARNING;
-                findings.putIfAbsent(label, new HostFinding(level, label + " says " + health));
+                findings.merge(label, new HostFinding(level, label + " says " + health), HealthWalk::worse);
             }
         }
         if (part.path("FailurePredicted").asBoolean()) {
             findings.putIfAbsent(label, new HostFinding(HealthLevel.WARNING, label + " predicts its failure"));
         }
+    }
+
+    private static HostFinding worse(HostFinding first, HostFinding second) {
+        return second.level().compareTo(first.level()) > 0 ? second : first;
+    }
+
+    private static String label(JsonNode part, Kind kind) {
+        String given = RemoteText.of(part.path("Name").asText("")).strip();
+        String name = given.chars().anyMatch(Character::isLetter) ? given : kind.noun;
+        String id = RemoteText.of(part.path("Id").asText(part.path("MemberId").asText(given)));
+        return name.contains(id) ? name : name + " " + id;
     }
 }

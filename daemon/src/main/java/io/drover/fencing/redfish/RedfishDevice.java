@@ -8,7 +8,6 @@ import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
-import io.drover.fencing.Secret;
 import io.drover.model.HostFinding;
 import io.drover.model.PowerState;
 import java.time.Duration;
@@ -17,31 +16,39 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
- * Controls a node's power through a Redfish service. Each request logs in, finds the node's system, checks its identity
- * against the enrolled one, reads or acts, and logs out. Nothing is cached between requests, so a replaced controller
- * or a moved blade is detected before its answer is trusted.
+ * Controls a node's power through a Redfish service. The login and the path of the node's system are kept. Each
+ * request checks the system's identity against the enrolled one, so a replaced controller or a moved blade is detected
+ * before its answer is trusted. Thread-safe.
  */
 public final class RedfishDevice implements FencingDevice {
     /** A service may manage a whole chassis. With more systems than this, the path must be configured. */
     private static final int SYSTEMS_MAX = 128;
 
     private static final int PAGES_MAX = 16;
-    private static final Duration WALK = Duration.ofMinutes(2);
+    private static final int NAMED_MAX = 4;
+
+    /** Below the probe's timeout, so that what was found by then is told. */
+    private static final Duration WALK = Duration.ofSeconds(100);
 
     private final FencingConfig.Redfish config;
     private final PasswordFile password;
     private final ServiceConnection connection;
+    private final Login login;
+
+    /** Where a search has found the enrolled system; null before that. */
+    private volatile @Nullable String foundAt;
 
     /** Creates the device without connecting. */
     public RedfishDevice(FencingConfig.Redfish config) {
         this.config = config;
         password = new PasswordFile(config.passwordFile());
         connection = new ServiceConnection(config.url(), config.trust());
+        login = new Login(connection, config.user());
     }
 
     @Override
@@ -52,19 +59,24 @@ public final class RedfishDevice implements FencingDevice {
     @Override
     public PowerReading read(FencingDeadline deadline) {
         try {
-            return inSession(deadline, session -> enrolled(session).power());
+            return enrolled(session(deadline)).power();
         } catch (FencingException e) {
             return new PowerReading(PowerState.UNKNOWN, String.valueOf(e.getMessage()));
         }
     }
 
     /**
-     * Returns the parts of the node that are not well. Blocks for up to two minutes.
+     * Returns the parts of the node that are not well. Blocks for up to 100 seconds.
      *
      * @throws FencingException if the service does not tell
      */
     public List<HostFinding> health() {
-        return inSession(FencingDeadline.after(WALK), session -> HealthWalk.of(session, enrolled(session)));
+        return health(FencingDeadline.after(WALK));
+    }
+
+    List<HostFinding> health(FencingDeadline deadline) {
+        Session session = session(deadline);
+        return HealthWalk.of(session, enrolled(session), connection.root(deadline));
     }
 
     @Override
@@ -79,14 +91,12 @@ public final class RedfishDevice implements FencingDevice {
     }
 
     private void reset(PowerState wanted, List<String> types, FencingDeadline deadline) {
-        inSession(deadline, session -> {
-            ComputerSystem system = enrolled(session);
-            // Controllers refuse to power off a system that is already off.
-            if (system.power().power() != wanted) {
-                order(session, system, types);
-            }
-            return system;
-        });
+        Session session = session(deadline);
+        ComputerSystem system = enrolled(session);
+        // Controllers refuse to power off a system that is already off.
+        if (system.power().power() != wanted) {
+            order(session, system, types);
+        }
     }
 
     private static void order(Session session, ComputerSystem system, List<String> types) {
@@ -107,7 +117,7 @@ public final class RedfishDevice implements FencingDevice {
     /** Returns the node's system after checking that it is the enrolled one. */
     private ComputerSystem enrolled(Session session) {
         if (config.system().isEmpty()) {
-            return searched(session);
+            return foundBefore(session).orElseGet(() -> searched(session));
         }
         String path = config.system().get();
         ComputerSystem system = new ComputerSystem(path, session.get(path));
@@ -118,23 +128,36 @@ public final class RedfishDevice implements FencingDevice {
         return system;
     }
 
+    private Optional<ComputerSystem> foundBefore(Session session) {
+        return Optional.ofNullable(foundAt)
+                .map(path -> new ComputerSystem(path, session.ask(path).body()))
+                .filter(system -> system.mismatch(config.identity()).isEmpty());
+    }
+
     /** Checks every system, because an identity that two of them claim proves nothing. */
     private ComputerSystem searched(Session session) {
-        List<String> paths = systems(session);
-        List<ComputerSystem> found = paths.stream()
+        foundAt = null;
+        List<ComputerSystem> all = systems(session).stream()
                 .map(path -> new ComputerSystem(path, session.get(path)))
+                .toList();
+        List<ComputerSystem> found = all.stream()
                 .filter(system -> system.mismatch(config.identity()).isEmpty())
                 .toList();
         if (found.size() != 1) {
-            throw new FencingException(found.size() + " of its " + paths.size()
-                    + " systems say that they are the enrolled one (expected: one that has " + expected() + ")");
+            throw new FencingException(found.size() + " of its " + all.size()
+                    + " systems say that they are the enrolled one (expected: one that has " + expected() + "); it has "
+                    + all.stream()
+                            .limit(NAMED_MAX)
+                            .map(ComputerSystem::identity)
+                            .collect(Collectors.joining("; ")));
         }
+        foundAt = found.get(0).path();
         return found.get(0);
     }
 
     private static List<String> systems(Session session) {
         List<String> paths = new ArrayList<>();
-        String page = session.root().at("/Systems/@odata.id").asText("/redfish/v1/Systems");
+        String page = ServiceConnection.ROOT + "Systems";
         for (int pages = 0; pages < PAGES_MAX && !page.isEmpty(); pages++) {
             JsonNode collection = session.get(page);
             collection
@@ -160,15 +183,13 @@ public final class RedfishDevice implements FencingDevice {
                 .collect(Collectors.joining(" and "));
     }
 
-    private <T> T inSession(FencingDeadline deadline, Function<Session, T> work) {
-        Secret secret = password.read();
-        try (Session session = Session.open(connection, config.user(), secret, deadline)) {
-            return work.apply(session);
-        }
+    private Session session(FencingDeadline deadline) {
+        return new Session(connection, login, password.read(), deadline);
     }
 
     @Override
     public void close() {
+        login.end();
         connection.close();
     }
 

@@ -23,19 +23,28 @@ import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An HTTPS client for one Redfish service, with no redirects, no proxy, a response size limit and a deadline. It
- * identifies the service only by the configured address and trust, and does not follow links that lead elsewhere.
+ * An HTTPS client for one Redfish service, with no proxy, a response size limit and a deadline. It identifies the
+ * service only by the configured address and trust, and follows no link or redirect that leads elsewhere.
  * Thread-safe.
  */
 final class ServiceConnection {
-    private static final int ANSWER_BYTES_MAX = 1 << 20;
+    static final String ROOT = "/redfish/v1/";
+
+    /** A list with all its parts in full can be large. */
+    private static final int ANSWER_BYTES_MAX = 4 << 20;
+
+    private static final Set<Integer> REDIRECTS = Set.of(301, 302, 307, 308);
+    private static final int REDIRECTS_MAX = 3;
+    private static final int SLASHED_MAX = 1024;
     private static final int NESTING_MAX = 100;
 
     /** A controller on its own network either accepts a connection at once or is not there. */
@@ -50,6 +59,10 @@ final class ServiceConnection {
 
     private final URI service;
     private final Trust trust;
+
+    /** The paths that the service has redirected to the same with a slash. That would double each request. */
+    private final Set<String> slashed = ConcurrentHashMap.newKeySet();
+
     private byte[] authorities = new byte[0];
     private @Nullable HttpClient client;
 
@@ -68,6 +81,10 @@ final class ServiceConnection {
             return status >= 200 && status < 300;
         }
 
+        boolean isResource() {
+            return isSuccess() && body.isObject();
+        }
+
         /** Returns the status code and the service's error message. */
         String words() {
             String message = body.at("/error/@Message.ExtendedInfo/0/Message").asText("");
@@ -77,7 +94,20 @@ final class ServiceConnection {
     }
 
     /**
-     * Sends one request.
+     * Reads the service root, which needs no login.
+     *
+     * @throws FencingException if there is none
+     */
+    JsonNode root(FencingDeadline deadline) {
+        Answer root = send("GET", ROOT, null, null, deadline);
+        if (!root.isSuccess() || !root.body().has("RedfishVersion")) {
+            throw new FencingException("GET " + ROOT + ": " + root.words() + " (expected: a Redfish service)");
+        }
+        return root.body();
+    }
+
+    /**
+     * Sends a request, and repeats it with the same method where the service redirects it.
      *
      * @param path the path as given by the service or the configuration
      * @param token the session token, or null
@@ -85,7 +115,43 @@ final class ServiceConnection {
      * @throws FencingException if the response is late or unreadable
      */
     Answer send(String method, String path, @Nullable String token, @Nullable JsonNode body, FencingDeadline deadline) {
-        HttpRequest.Builder request = HttpRequest.newBuilder(within(path))
+        URI url = within(slashed.contains(path) ? path + "/" : path);
+        for (int redirects = 0; redirects <= REDIRECTS_MAX; redirects++) {
+            String what = method + " " + path;
+            HttpResponse<byte[]> response = await(what, request(method, url, token, body), deadline);
+            Optional<String> location = response.headers().firstValue("Location");
+            if (!REDIRECTS.contains(response.statusCode()) || location.isEmpty()) {
+                return new Answer(response.statusCode(), response.headers(), json(what, response));
+            }
+            url = redirected(what, url, location.get());
+            if (url.getRawPath().equals(path + "/") && slashed.size() < SLASHED_MAX) {
+                slashed.add(path);
+            }
+        }
+        throw new FencingException(method + " " + path + ": more than " + REDIRECTS_MAX + " redirects");
+    }
+
+    private URI redirected(String what, URI from, String location) {
+        try {
+            URI to = from.resolve(new URI(location));
+            if ("https".equalsIgnoreCase(to.getScheme())
+                    && service.getHost().equalsIgnoreCase(to.getHost())
+                    && portOf(service) == portOf(to)) {
+                return within(to.getRawPath() + (to.getRawQuery() == null ? "" : "?" + to.getRawQuery()));
+            }
+        } catch (URISyntaxException e) {
+            // It is told below.
+        }
+        throw new FencingException(
+                what + ": it redirects to '" + RemoteText.of(location) + "' (expected: an address of " + service + ")");
+    }
+
+    private static int portOf(URI url) {
+        return url.getPort() < 0 ? 443 : url.getPort();
+    }
+
+    private static HttpRequest request(String method, URI url, @Nullable String token, @Nullable JsonNode body) {
+        HttpRequest.Builder request = HttpRequest.newBuilder(url)
                 .header("Accept", "application/json")
                 .header("OData-Version", "4.0")
                 .method(method, body == null ? BodyPublishers.noBody() : BodyPublishers.ofString(body.toString()));
@@ -95,9 +161,7 @@ final class ServiceConnection {
         if (token != null) {
             request.header("X-Auth-Token", token);
         }
-        String what = method + " " + path;
-        HttpResponse<byte[]> response = await(what, request.build(), deadline);
-        return new Answer(response.statusCode(), response.headers(), json(what, response));
+        return request.build();
     }
 
     private HttpResponse<byte[]> await(String what, HttpRequest request, FencingDeadline deadline) {
@@ -137,6 +201,10 @@ final class ServiceConnection {
         try {
             return Optional.ofNullable(JSON.readTree(response.body())).orElseGet(MissingNode::getInstance);
         } catch (JsonProcessingException e) {
+            if (response.statusCode() >= 400) {
+                // The web server in front of the service words its errors in HTML.
+                return MissingNode.getInstance();
+            }
             // The exception's message quotes the response, which could contain anything.
             throw new FencingException(
                     what + ": HTTP " + response.statusCode() + ", and the answer is not JSON (expected: Redfish)");

@@ -62,6 +62,18 @@ final class FakeRedfish implements AutoCloseable {
     /** Whether the kinds of reset are described in a resource of their own. */
     volatile boolean resetIsDescribedElsewhere;
 
+    /** Whether a path without a slash at its end is redirected, as by HPE. */
+    volatile boolean wantsSlashes;
+
+    /** The paths that are refused for want of a licence. */
+    final Set<String> refused = ConcurrentHashMap.newKeySet();
+
+    /** The paths that never get an answer. */
+    final Set<String> hung = ConcurrentHashMap.newKeySet();
+
+    /** Whether a list can be asked for with its members in full. */
+    volatile boolean expands;
+
     /** Links per page of the collection. */
     volatile int pageSize = 100;
 
@@ -183,7 +195,12 @@ final class FakeRedfish implements AutoCloseable {
             try (InputStream in = exchange.getRequestBody()) {
                 body = in.readNBytes(1 << 16);
             }
-            Reply reply = reply(exchange, path, body);
+            if (hung.contains(path)) {
+                mislead(exchange, Strange.HANGS_IN_THE_BODY);
+            }
+            Reply reply = wantsSlashes && !exchange.getRequestURI().getPath().endsWith("/")
+                    ? new Reply(308, Map.of("Location", url() + path + "/"), null)
+                    : reply(exchange, path, body);
             if (reply.equals(Reply.NONE)) {
                 return;
             }
@@ -220,8 +237,17 @@ final class FakeRedfish implements AutoCloseable {
         if (method.equals("DELETE") && path.startsWith(SESSIONS + "/")) {
             return sessions.remove(path.substring(SESSIONS.length() + 1)) ? Reply.of(204, null) : notFound(path);
         }
+        if (refused.contains(path)) {
+            return error(403, "SMC.1.0.OemLicenseNotPassed", "Not licensed.");
+        }
         if (resources.containsKey(path)) {
-            return Reply.of(200, resources.get(path));
+            ObjectNode resource = resources.get(path).deepCopy();
+            if ("$expand=.".equals(exchange.getRequestURI().getQuery())) {
+                resource.path("Members")
+                        .forEach(link -> ((ObjectNode) link)
+                                .setAll(resources.get(link.path("@odata.id").asText())));
+            }
+            return Reply.of(200, resource);
         }
         if (path.equals(SYSTEMS)) {
             return Reply.of(200, collection(exchange.getRequestURI().getQuery()));
@@ -293,13 +319,14 @@ final class FakeRedfish implements AutoCloseable {
         return ("Basic " + right).equals(basic);
     }
 
-    private static ObjectNode root() {
+    private ObjectNode root() {
         ObjectNode root = JSON.createObjectNode()
                 .put("@odata.id", ROOT + "/")
                 .put("@odata.type", "#ServiceRoot.v1_5_0.ServiceRoot")
                 .put("Id", "RootService")
                 .put("Name", "Root Service")
                 .put("RedfishVersion", "1.6.0");
+        root.putObject("ProtocolFeaturesSupported").putObject("ExpandQuery").put("NoLinks", expands);
         root.putObject("Systems").put("@odata.id", SYSTEMS);
         root.putObject("SessionService").put("@odata.id", ROOT + "/SessionService");
         root.putObject("Links").putObject("Sessions").put("@odata.id", SESSIONS);

@@ -71,19 +71,48 @@ class RedfishDeviceTest extends FencingDeviceContract {
     }
 
     @Test
-    void sessionIsDeletedAfterEachRequestWhateverItsOutcome() {
-        FencingDevice device = device(password());
+    void loginIsKeptRenewedWhenTheServiceForgetsItAndEndedWithTheDevice() {
+        try (FencingDevice device = clients.searching(new Identity(Optional.of(ENROLLED), Optional.empty()))) {
+            device.read(limit());
+            service.requests.clear();
+            assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
+            assertThat(service.requests).containsExactly("GET /redfish/v1/Systems/2");
 
-        device.read(limit());
-        device.requestOff(limit());
-        system.resets = List.of("GracefulShutdown");
-        system.reset("On");
-        assertThatExceptionOfType(FencingException.class).isThrownBy(() -> device.requestOff(limit()));
-
-        assertThat(service.requests)
-                .filteredOn(each -> each.startsWith("DELETE"))
-                .hasSize(3);
+            service.sessions.clear();
+            assertThat(device.read(limit()).power()).isEqualTo(PowerState.ON);
+            assertThat(service.sessions).hasSize(1);
+        }
         assertThat(service.sessions).isEmpty();
+    }
+
+    @Test
+    void firstReadingOfAKnownPathTakesTwoRequests() {
+        assertThat(device(password()).read(limit()).power()).isEqualTo(PowerState.ON);
+        assertThat(service.requests).hasSize(2);
+    }
+
+    @Test
+    void bladeThatHasMovedIsSoughtAgainBeforeAnythingIsSwitched() {
+        FencingDevice device = clients.searching(new Identity(Optional.of(ENROLLED), Optional.empty()));
+        device.read(limit());
+        Computer stranger = service.add("2", UUID.randomUUID());
+        Computer moved = service.add("4", ENROLLED);
+
+        device.requestOff(limit());
+
+        assertThat(stranger.powered).isTrue();
+        assertThat(moved.powered).isFalse();
+    }
+
+    @Test
+    void redirectToASlashIsFollowedWithTheSameMethodAndRemembered() {
+        service.wantsSlashes = true;
+        FencingDevice device = device(password());
+        device.requestOff(limit());
+        service.requests.clear();
+
+        assertThat(device.read(limit()).power()).isEqualTo(PowerState.OFF);
+        assertThat(service.requests).hasSize(1);
     }
 
     @Test
@@ -165,8 +194,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
         assertThat(clients.searching(new Identity(Optional.empty(), Optional.of("S1")))
                         .read(limit())
                         .words())
-                .isEqualTo("3 of its 3 systems say that they are the enrolled one"
-                        + " (expected: one that has SerialNumber S1)");
+                .startsWith("3 of its 3 systems say that they are the enrolled one"
+                        + " (expected: one that has SerialNumber S1); it has SerialNumber 'S1', UUID '4C4C");
     }
 
     @Test
@@ -296,7 +325,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).doesNotContain(FakeRedfish.PASSWORD);
         assertThat(Duration.ofNanos(System.nanoTime() - begun)).isLessThan(Duration.ofSeconds(20));
-        assertThat(service.requests).hasSize(1);
+        assertThat(service.requests).hasSize(how == Strange.REDIRECTS ? 4 : 1);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.FencingConfig;
+import io.drover.fencing.FencingDeadline;
 import io.drover.model.text.Words;
 import io.drover.tls.SelfSigned;
 import java.io.IOException;
@@ -13,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.AfterEach;
@@ -69,7 +71,7 @@ class RedfishHealthTest {
     }
 
     private void serve(String path, String json) throws IOException {
-        String linked = json.replaceAll("@(\\w+)", "{'@odata.id': '" + ROOT + "$1'}");
+        String linked = json.replaceAll("(?<!\\w)@(\\w+)", "{'@odata.id': '" + ROOT + "$1'}");
         service.resources.put(ROOT + path, (ObjectNode) JSON.readTree(linked.replace('\'', '"')));
     }
 
@@ -81,7 +83,7 @@ class RedfishHealthTest {
         RedfishClients clients = new RedfishClients(service, certificate, () -> folder.resolve("password"));
         try (RedfishDevice device = (RedfishDevice)
                 clients.at(ROOT + system, new FencingConfig.Identity(Optional.empty(), Optional.of(serial)))) {
-            return device.health().stream()
+            return device.health(FencingDeadline.after(Duration.ofSeconds(service.hung.isEmpty() ? 60 : 5))).stream()
                     .map(finding -> Words.of(finding.level()) + ": " + finding.text())
                     .toList();
         }
@@ -149,5 +151,63 @@ class RedfishHealthTest {
                         "warning: Boot disk says Critical",
                         "warning: Supply 1 says Warning",
                         "warning: Fan 3 says Critical");
+    }
+
+    @Test
+    void aPartThatIsRefusedOrTakesTooLongHidesNoOther() throws IOException {
+        serve("Memory", "{'Members': [@Locked, @Dimm]}");
+        service.refused.add(ROOT + "Locked");
+        assertThat(findings("Systems/1", "S1"))
+                .containsExactly("healthy: not read: /redfish/v1/Locked (HTTP 403 (Not licensed.))");
+
+        set("Dimm", "Health", "Critical");
+        service.hung.add(ROOT + "Chassis");
+        assertThat(findings("Systems/1", "S1"))
+                .containsExactly(
+                        "critical: DIMM A2 says Critical",
+                        "healthy: not read: /redfish/v1/Locked (HTTP 403 (Not licensed.)), and 1 more");
+    }
+
+    @Test
+    void aStorageControllerIsCriticalUnlessItIsPartOfOneDrive() throws IOException {
+        String failed = "'Status': {'Health': 'Critical'}";
+        serve("Systems/1", "{'SerialNumber': 'S1', 'Storage': @Arrays}");
+        serve("Arrays", "{'Members': [@Flash], 'Members@odata.nextLink': '" + ROOT + "Page2'}");
+        serve("Page2", "{'Members': [@Array]}");
+        serve(
+                "Flash",
+                "{'Name': 'NVMe Storage System', 'Drives': [@Drive], 'StorageControllers': [{'MemberId': '7', " + failed
+                        + "}]}");
+        serve("Drive", "{'Name': '', 'Id': '3', " + failed + "}");
+        serve("Array", "{'Name': 'Array', 'Controllers': @Cards, 'Volumes': @Volumes}");
+        serve("Cards", "{'Members': [@Card]}");
+        serve("Card", "{'Name': 'RAID card', " + failed + "}");
+        serve("Volumes", "{'Members': [@Volume]}");
+        serve("Volume", "{'Name': 'Mirror', " + failed + "}");
+
+        assertThat(findings("Systems/1", "S1"))
+                .containsExactly(
+                        "warning: storage controller 7 says Critical",
+                        "warning: drive 3 says Critical",
+                        "critical: RAID card says Critical",
+                        "warning: Mirror says Critical");
+    }
+
+    @Test
+    void aListIsReadWithItsPartsWhereTheServiceOffersThat() {
+        service.expands = true;
+        set("Dimm", "Health", "Critical");
+
+        assertThat(findings("Systems/1", "S1")).containsExactly("critical: DIMM A2 says Critical");
+        assertThat(service.count("GET " + ROOT + "Dimm")).isZero();
+    }
+
+    @Test
+    void onlyDellHasItsServiceTagInPlaceOfTheModel() throws IOException {
+        serve("Systems/1", "{'Manufacturer': 'Dell Inc.', 'SerialNumber': 'BOARD77', 'SKU': '7B5VMJ2'}");
+        assertThat(findings("Systems/1", "7B5VMJ2")).isEmpty();
+
+        serve("Systems/1", "{'Manufacturer': 'HPE', 'SerialNumber': 'BOARD77', 'SKU': '7B5VMJ2'}");
+        assertThatThrownBy(() -> findings("Systems/1", "7B5VMJ2")).hasMessageContaining("BOARD77");
     }
 }
