@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -54,6 +55,26 @@ class HardwareRecordsTest {
                     .extracting(HostFinding::level)
                     .containsExactly(HealthLevel.WARNING, HealthLevel.CRITICAL);
             assertThat(site.two.inspect(HostAspect.HARDWARE, Set.of())).isEmpty();
+        }
+    }
+
+    @Test
+    void aFatalMemoryErrorIsCriticalAndResetsCountUnderAnyDriversName(@TempDir Path folder) throws IOException {
+        try (TwoHosts site =
+                new TwoHosts(folder, EmulatedHostsSettings.usual(folder).of(2, 0))) {
+            HealthRecords log = site.hosts.host("HV1").healthRecords();
+            IntStream.range(0, 5).forEach(each -> log.add("Microsoft-Windows-Time-Service", 129, Duration.ZERO));
+            assertThat(site.one.inspect(HostAspect.DISKS, Set.of())).isEmpty();
+
+            IntStream.range(0, 3).forEach(each -> log.add("megasas35i", 129, Duration.ZERO));
+            log.add(WHEA, 46, Duration.ZERO);
+
+            assertThat(site.one.inspect(HostAspect.DISKS, Set.of()))
+                    .singleElement()
+                    .satisfies(finding -> assertThat(finding.text()).contains("resets", "megasas35i 129"));
+            assertThat(site.one.inspect(HostAspect.HARDWARE, Set.of()))
+                    .extracting(HostFinding::level)
+                    .containsExactly(HealthLevel.CRITICAL);
         }
     }
 }

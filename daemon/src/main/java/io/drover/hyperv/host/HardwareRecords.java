@@ -30,15 +30,28 @@ public final class HardwareRecords {
     private static final int DISK_WARNS = 1;
     private static final int DISK_IS_UNHEALTHY = 2;
 
-    /** @param least how many of these events make a finding */
+    /**
+     * A kind of event.
+     *
+     * @param source a regular expression
+     * @param least how many of these events make a finding
+     */
     private record Sign(String source, List<Integer> codes, int least, HealthLevel level, String meaning) {}
 
-    /** Event 17, for PCI Express, is left out: healthy hosts log it by the thousand. */
+    /** A storage driver logs a reset under its own name. Parts of Windows use the same number for other things. */
+    private static final String ANY_DRIVER = "(?!Microsoft-Windows-|W32Time).*";
+
+    /** Events 17 and 41, for PCI Express, are left out: healthy hosts log them by the thousand. */
     private static final List<Sign> OF_HARDWARE = List.of(
-            new Sign(WHEA, List.of(1, 16, 18, 20, 22, 24, 26, 29), 1, HealthLevel.CRITICAL, "a fatal hardware error"),
             new Sign(
                     WHEA,
-                    List.of(2, 19, 21, 23, 25, 27, 28, 47),
+                    List.of(1, 16, 18, 20, 22, 24, 26, 29, 40, 42, 44, 46, 48),
+                    1,
+                    HealthLevel.CRITICAL,
+                    "a fatal hardware error"),
+            new Sign(
+                    WHEA,
+                    List.of(2, 19, 21, 23, 25, 27, 28, 43, 45, 47, 49),
                     MANY,
                     HealthLevel.WARNING,
                     "many corrected hardware errors"));
@@ -52,6 +65,7 @@ public final class HardwareRecords {
                     MANY,
                     HealthLevel.WARNING,
                     "many disk requests that failed or were retried"),
+            new Sign(ANY_DRIVER, List.of(129), 3, HealthLevel.WARNING, "several resets of a storage device"),
             new Sign("Ntfs", List.of(55), 1, HealthLevel.WARNING, "a damaged file system"));
 
     private final HostCalls calls;
@@ -107,7 +121,7 @@ public final class HardwareRecords {
                         .withBatch(200));
         for (Sign sign : signs) {
             List<CimInstance> found = events.stream()
-                    .filter(event -> event.text("SourceName").orElse("").equalsIgnoreCase(sign.source())
+                    .filter(event -> event.text("SourceName").orElse("").matches("(?i)" + sign.source())
                             && sign.codes().contains(event.uint16("EventCode").orElse(0)))
                     .sorted(Comparator.comparingLong(
                             event -> event.uint32("RecordNumber").orElse(0)))
@@ -116,7 +130,8 @@ public final class HardwareRecords {
                 CimInstance last = found.get(found.size() - 1);
                 findings.add(new HostFinding(
                         sign.level(),
-                        "Windows has logged " + sign.meaning() + " (System log, " + sign.source() + " "
+                        "Windows has logged " + sign.meaning() + " (System log, "
+                                + last.text("SourceName").orElse("") + " "
                                 + last.uint16("EventCode").orElse(0) + ", record "
                                 + last.uint32("RecordNumber").orElse(0) + ")"));
             }

@@ -38,7 +38,11 @@ public final class HealthRecords {
 
     /** Makes this a host without the registry key by which WMI finds the log of Hyper-V's management service. */
     public void hideVmmsLog() {
-        showsVmmsLog = false;
+        showVmmsLog(false);
+    }
+
+    void showVmmsLog(boolean isShown) {
+        showsVmmsLog = isShown;
     }
 
     /** Sets the disk's HealthStatus: 0 healthy, 1 warning, 2 unhealthy, 5 unknown. */

@@ -10,6 +10,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiPredicate;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,7 +20,7 @@ import java.util.stream.Stream;
  * Reads what Linux has recorded about the host's hardware. A file that a kernel lacks says nothing.
  *
  * @param root the root of the file system, which has {@code proc} and {@code sys}
- * @param log returns the kernel's recent warnings and errors
+ * @param log returns the kernel's recent lines
  */
 public record KernelRecords(Path root, Supplier<String> log) {
     /** Single corrected errors are normal. */
@@ -41,29 +42,43 @@ public record KernelRecords(Path root, Supplier<String> log) {
         }
     }
 
+    /** The status of a machine check. Its bit 61, which is in the first digit, says that nothing has corrected it. */
+    private static final String UNCORRECTED = "[2367abef][0-9a-f]{15}";
+
     private static final List<Sign> OF_HARDWARE = List.of(
-            new Sign("Hardware Error.*severity: fatal|Uncorrected hardware memory error", HealthLevel.CRITICAL),
+            new Sign(
+                    "Hardware Error.*(?:severity: fatal|Machine Check.* Bank [0-9]+: " + UNCORRECTED
+                            + "|: Uncorrected, software|: System Fatal error)|Uncorrected hardware memory error",
+                    HealthLevel.CRITICAL),
             new Sign("Hardware Error.*severity: recoverable", HealthLevel.WARNING));
 
     /** Only devices that hosts have their own disks on: images that somebody has mounted fail for other reasons. */
-    private static final String DEVICE = "(?:sd|vd|nvme|md|dm-)[a-z0-9]+";
+    private static final String DEVICE = "(?<device>(?:sd|vd|nvme|md|dm-)[a-z0-9]+)";
 
     private static final List<Sign> OF_DISKS = List.of(
             new Sign(
-                    "\\(" + DEVICE + "\\).*(?:Remounting filesystem read-only|Shutting down filesystem)",
+                    "\\((?:device )?" + DEVICE + "[^)]*\\).*(?:Remounting filesystem read-only|Shutting down filesystem"
+                            + "|Filesystem has been shut down|forced readonly)",
                     HealthLevel.CRITICAL),
-            new Sign("(?:I/O|medium) error, dev " + DEVICE, HealthLevel.WARNING));
+            new Sign("(?:I/O|medium) error, dev " + DEVICE, HealthLevel.WARNING),
+            new Sign("md/raid[0-9]+:.*Disk failure on " + DEVICE, HealthLevel.WARNING));
 
     public static KernelRecords ofThisHost() {
-        return new KernelRecords(
-                Path.of("/"),
-                () -> HostProgram.run(
-                        "read the kernel's log",
-                        "see docs/health.md",
-                        "dmesg",
-                        "--notime",
-                        "--level=emerg,alert,crit,err,warn",
-                        "--since=-1hour"));
+        return new KernelRecords(Path.of("/"), KernelRecords::dmesg);
+    }
+
+    /**
+     * Reads the last hour. A fatal error is told by the next boot, at the level info. The times must be printed:
+     * without them, dmesg before 2.40 dates every line to the boot.
+     */
+    static String dmesg(String... more) {
+        return HostProgram.run(
+                "read the kernel's log",
+                "see docs/health.md",
+                Stream.concat(
+                                Stream.of("dmesg", "--level=emerg,alert,crit,err,warn,notice,info", "--since=-1hour"),
+                                Stream.of(more))
+                        .toArray(String[]::new));
     }
 
     public List<HostFinding> hardware() {
@@ -85,12 +100,13 @@ public record KernelRecords(Path root, Supplier<String> log) {
             findings.add(new HostFinding(
                     HealthLevel.WARNING, "the kernel has retired " + corrupted.group(1) + " kB of faulty memory"));
         }
-        findings.addAll(logged(OF_HARDWARE));
+        findings.addAll(logged(OF_HARDWARE, (line, lines) -> true));
         return findings;
     }
 
     public List<HostFinding> disks() {
-        return logged(OF_DISKS);
+        BlockDevices devices = new BlockDevices(root.resolve("sys/class/block"));
+        return logged(OF_DISKS, (line, lines) -> devices.isOwnDisk(line.group("device"), lines));
     }
 
     /** Waiting for disks or processors is left out: busy guests cause that on any host. */
@@ -104,7 +120,7 @@ public record KernelRecords(Path root, Supplier<String> log) {
                         "all programs waited for memory for " + Math.round(share) + " % of the last minute"));
     }
 
-    private List<HostFinding> logged(List<Sign> signs) {
+    private List<HostFinding> logged(List<Sign> signs, BiPredicate<Matcher, List<String>> counts) {
         List<String> lines;
         try {
             lines = log.get().lines().toList();
@@ -114,7 +130,10 @@ public record KernelRecords(Path root, Supplier<String> log) {
         }
         return signs.stream()
                 .flatMap(sign -> lines.stream()
-                        .filter(sign.line().asPredicate())
+                        .filter(line -> {
+                            Matcher found = sign.line().matcher(line);
+                            return found.find() && counts.test(found, lines);
+                        })
                         .reduce((earlier, later) -> later)
                         .map(line -> new HostFinding(sign.level(), "the kernel has logged: " + line))
                         .stream())
@@ -134,7 +153,7 @@ public record KernelRecords(Path root, Supplier<String> log) {
         return text.matches("[0-9]{1,18}") ? Long.parseLong(text) : 0;
     }
 
-    private static String text(Path file) {
+    static String text(Path file) {
         try {
             return Files.readString(file, StandardCharsets.ISO_8859_1);
         } catch (IOException e) {

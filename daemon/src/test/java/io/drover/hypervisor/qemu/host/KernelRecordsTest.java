@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -50,6 +52,12 @@ class KernelRecordsTest {
     @CsvSource(delimiter = '|', textBlock = """
             {1}[Hardware Error]: event severity: fatal                          | critical | ''
             {2}[Hardware Error]: event severity: corrected                      | ''       | ''
+            mce: [Hardware Error]: CPU 0: Machine Check: 0 Bank 5: bea0000000000108 | critical | ''
+            mce: [Hardware Error]: CPU 0: Machine Check: 0 Bank 5: 9c20400000000135 | ''   | ''
+            XFS (sdb1): Filesystem has been shut down due to log error (0x2).   | ''       | critical
+            BTRFS info (device sda3: state EA): forced readonly                 | ''       | critical
+            md/raid1:md0: Disk failure on sdb1, disabling device.               | ''       | warning
+            I/O error, dev nvme0c1n1, sector 8 op 0x0:(READ)                    | ''       | ''
             EXT4-fs (sda2): Remounting filesystem read-only                     | ''       | critical
             XFS (dm-3): Log I/O Error (0x2) detected.  Shutting down filesystem | ''       | critical
             I/O error, dev nvme0n1, sector 8 op 0x0:(READ)                      | ''       | warning
@@ -80,5 +88,33 @@ class KernelRecordsTest {
 
         assertThat(closed.hardware()).containsExactly(new HostFinding(HealthLevel.HEALTHY, "not permitted; allow it"));
         assertThat(closed.pressure()).isEmpty();
+    }
+
+    @Test
+    void aStickAndOneOfSeveralPathsAreNotTheHostsDisks() throws IOException {
+        write("sys/class/block/sdb/removable", "1");
+        write("sys/class/block/sdc/holders/dm-2/dm/uuid", "mpath-3600508b4000");
+        write("sys/class/block/sdd/holders/dm-3/dm/uuid", "LVM-aB3");
+
+        assertThat(with("I/O error, dev sdb, sector 8\nI/O error, dev sdc, sector 8")
+                        .disks())
+                .isEmpty();
+        assertThat(with("usb 2-1: USB disconnect, device number 3\nEXT4-fs (sde1): Remounting filesystem read-only")
+                        .disks())
+                .isEmpty();
+        assertThat(levels(with("I/O error, dev sdd, sector 8").disks())).isEqualTo("warning");
+    }
+
+    /** The real program reads a file as if it were this host's log. */
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void dmesgGivesWhatIsRecentWhateverItsLevelAndTheUptime() throws IOException {
+        long uptime = (long)
+                Double.parseDouble(Files.readString(Path.of("/proc/uptime")).split(" ", -1)[0]);
+        write("log", "<6>[" + uptime + ".000000] [Hardware Error]: event severity: fatal");
+
+        KernelRecords real = new KernelRecords(root, () -> KernelRecords.dmesg("--file=" + root.resolve("log")));
+
+        assertThat(levels(real.hardware())).isEqualTo("critical");
     }
 }
