@@ -33,7 +33,7 @@
     <zookeeper.netty.version>4.1.138.Final</zookeeper.netty.version>
     <metrics.version>4.2.40</metrics.version>
     <prometheus.version>1.10.0</prometheus.version>
-    <logback.version>1.5.36</logback.version>
+    <logback.version>1.6.8</logback.version>
     <record-builder.version>52</record-builder.version>
     <!-- For each test; the longest takes two minutes, and a busy machine several times as long. -->
     <test.limit>10 m</test.limit>

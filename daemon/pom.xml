@@ -125,7 +125,7 @@
       <version>2.0.5</version>
     </dependency>
     <dependency>
-      <!-- Only for the Windows event log. -->
+      <!-- For Windows' event log, logins and privileges. -->
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna-platform</artifactId>
       <version>5.19.1</version>

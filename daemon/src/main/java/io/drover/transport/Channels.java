@@ -28,8 +28,8 @@ public final class Channels implements AutoCloseable {
     /** The most channels to keep. The least recently used is evicted first. */
     static final int CHANNELS_MAX = 256;
 
-    // A dead host is detected within the sum of these two.
-    private static final long KEEP_ALIVE_SECONDS = 5;
+    // A dead host is detected within the sum of these two. gRPC allows the first no less.
+    private static final long KEEP_ALIVE_SECONDS = 10;
     private static final long KEEP_ALIVE_TIMEOUT_SECONDS = 5;
 
     /**

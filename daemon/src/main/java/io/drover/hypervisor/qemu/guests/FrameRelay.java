@@ -81,7 +81,9 @@ public final class FrameRelay {
         try {
             for (int card = 0; card < Math.min(cards, ports.size()); card++) {
                 // QEMU connects in the background only if it may reconnect. A silent target would stall the guest.
-                ObjectNode socket = Json.object().put("server", false).put("reconnect", LINGER.toSeconds());
+                ObjectNode socket = guest.isAtLeast(9, 2)
+                        ? Json.object().put("server", false).put("reconnect-ms", LINGER.toMillis())
+                        : Json.object().put("server", false).put("reconnect", LINGER.toSeconds());
                 // This kind of socket checks the certificate against the name that it connects to.
                 socket.set("addr", QmpConnection.wrappedAddress(host, ports.get(card)));
                 addSocket(OUT + card, secured.apply(socket));

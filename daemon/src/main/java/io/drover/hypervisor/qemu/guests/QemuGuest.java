@@ -343,4 +343,11 @@ public final class QemuGuest {
                 "check whether its process hangs on its storage",
                 cause);
     }
+
+    /** Returns whether its QEMU has this version or a later one. */
+    public boolean isAtLeast(int major, int minor) {
+        JsonNode version = ask("query-version").path("qemu");
+        int own = version.path("major").asInt();
+        return own > major || (own == major && version.path("minor").asInt() >= minor);
+    }
 }

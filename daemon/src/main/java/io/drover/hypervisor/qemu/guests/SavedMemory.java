@@ -132,7 +132,7 @@ public final class SavedMemory {
 
     /** Since version 10, QEMU would lock the disks only when the guest resumes, which is after the last check. */
     private static void lockDisks(QemuGuest guest) {
-        if (guest.ask("query-version").path("qemu").path("major").asInt() >= FIRST_TO_LOCK_LATE) {
+        if (guest.isAtLeast(FIRST_TO_LOCK_LATE, 0)) {
             guest.ask("blockdev-set-active", QmpConnection.arguments().put("active", true));
         }
     }

@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 
 /**
  * QEMU's jobs that copy a running guest's disks, and then keep the copies up to date. The guest never waits for a copy
@@ -113,7 +114,7 @@ final class DiskMirrors {
 
     /** Brings the copies of a paused guest up to date and flushes them. The guest stays on its originals. */
     void finish() {
-        end("block-job-cancel", CONCLUDED);
+        end(move -> guest.ask("block-job-cancel", device(move)), CONCLUDED);
     }
 
     /**
@@ -121,13 +122,13 @@ final class DiskMirrors {
      * is either {@linkplain #adopt adopted} or {@linkplain #drop dropped}.
      */
     void freeze() {
-        end("block-job-complete", PENDING);
+        end(move -> guest.ask("job-complete", id(move)), PENDING);
     }
 
-    private void end(String command, String status) {
+    private void end(Consumer<DiskCopy> command, String status) {
         for (DiskCopy move : moves) {
             guest.ask("block-job-set-speed", device(move).put("speed", 0));
-            guest.ask(command, device(move));
+            command.accept(move);
         }
         for (DiskCopy move : moves) {
             await(move, () -> healthy(move, status).path("status").asText().equals(status));

@@ -69,7 +69,7 @@ public final class QemuMigration implements LiveMigration {
             QemuStorage storage) {
         this.address = address.contains(":") ? "[" + address + "]" : address;
         // QEMU listens on all addresses if the host is empty.
-        this.listening = OwnName.isOnLoopback(address) ? "" : this.address;
+        this.listening = OwnName.needsAllAddresses(address) ? "" : this.address;
         this.host = host;
         this.guests = guests;
         this.memoryCheck = memoryCheck;
