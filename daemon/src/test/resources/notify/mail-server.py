@@ -3,6 +3,7 @@
 Prints the ports of STARTTLS, TLS and plain text, and ends with its standard input.
 """
 import asyncio
+import base64
 import email
 import email.policy
 import ssl
@@ -17,6 +18,10 @@ class Inbox:
             return "550 no such user"
         envelope.rcpt_tos.append(address)
         return "250 OK"
+
+    async def auth_XOAUTH2(self, server, arguments):
+        is_right = base64.b64decode(arguments[1]) == b"user=drover\1auth=Bearer t0ken\1\1"
+        return AuthResult(success=is_right, handled=False)
 
     async def handle_DATA(self, server, session, envelope):
         mail = email.message_from_bytes(envelope.content, policy=email.policy.default)

@@ -48,7 +48,11 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     public Onlooker(Path folder) {
         Sender sender = new Sender();
         Target target = new Target(
-                "chat", false, Optional.empty(), new Webhook(Optional.empty(), Optional.empty(), Optional.empty()));
+                "chat",
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                new Webhook(Optional.empty(), Optional.empty(), Optional.empty(), true));
         notifier = new Notifier(
                 target, Duration.ZERO, this::notified, new ToldFaults(sender, folder.resolve("notified")), sender);
         metrics.statusFrom(() -> status);

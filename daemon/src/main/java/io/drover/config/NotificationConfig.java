@@ -26,14 +26,21 @@ public record NotificationConfig(
      *
      * @param name agents with a target of the same name share the work
      * @param caFile the authorities that vouch for the server; empty for those of the Java runtime
+     * @param proxy the HTTP proxy for webhooks and for tokens; mail goes to its server directly
      */
-    public record Target(String name, boolean isCriticalOnly, Optional<Path> caFile, Route route) {}
+    public record Target(
+            String name, boolean isCriticalOnly, Optional<Path> caFile, Optional<HostPort> proxy, Route route) {}
 
     /** The way to a target. */
     public sealed interface Route {}
 
-    /** An HTTP POST, to exactly one of {@code url} and the URL in {@code urlFile}. */
-    public record Webhook(Optional<URI> url, Optional<Path> urlFile, Optional<Path> tokenFile) implements Route {
+    /**
+     * An HTTP POST, to exactly one of {@code url} and the URL in {@code urlFile}.
+     *
+     * @param hasCard whether the message also comes as an Adaptive Card, which Teams needs
+     */
+    public record Webhook(Optional<URI> url, Optional<Path> urlFile, Optional<Path> tokenFile, boolean hasCard)
+            implements Route {
         /**
          * Parses an address.
          *
@@ -54,12 +61,20 @@ public record NotificationConfig(
         }
     }
 
-    /** An e-mail by SMTP. The user and the password file come together or not at all. */
+    /** An application that gets a token for each login by OAuth 2.0, with its own secret. */
+    public record OAuth(URI tokenUrl, String clientId, String scope) {}
+
+    /**
+     * An e-mail by SMTP. The user and the password file come together or not at all.
+     *
+     * @param oauth present if the password file has the secret of an application
+     */
     public record Email(
             HostPort server,
             Encryption encryption,
             Optional<String> user,
             Optional<Path> passwordFile,
+            Optional<OAuth> oauth,
             String from,
             List<String> to)
             implements Route {

@@ -2,6 +2,7 @@ package io.drover.config;
 
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
+import io.drover.config.NotificationConfig.OAuth;
 import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
@@ -19,8 +20,18 @@ final class NotificationReader {
     private static final Duration DEFAULT_AFTER = Duration.ofSeconds(15);
     private static final int TARGETS_MAX = 8;
     private static final ValueKind<Duration> AFTER = ValueKind.duration(Duration.ofSeconds(1), Duration.ofHours(1));
-    private static final Set<String> KEYS_OF_TYPES =
-            Set.of("url", "urlFile", "tokenFile", "server", "encryption", "user", "passwordFile", "from", "to");
+    private static final Set<String> KEYS_OF_TYPES = Set.of(
+            "url",
+            "urlFile",
+            "tokenFile",
+            "card",
+            "oauth",
+            "server",
+            "encryption",
+            "user",
+            "passwordFile",
+            "from",
+            "to");
     private static final ValueKind<URI> URL =
             new ValueKind<>("an http or https URL", URI.create("https://x"), Webhook::parse);
     private static final ValueKind<HostPort> SERVER = new ValueKind<>("host:port", new HostPort("x", 1), text -> {
@@ -30,6 +41,10 @@ final class NotificationReader {
         }
         return server;
     });
+    /** People know a proxy as a URL. */
+    private static final ValueKind<HostPort> PROXY = new ValueKind<>(
+            "host:port", SERVER.standIn(), text -> SERVER.reader().apply(text.replaceAll("(?i)^http://|/$", "")));
+
     private static final ValueKind<String> ADDRESS = new ValueKind<>("an address such as ops@example.org", "", text -> {
         if (!text.matches("[\\w.!#$%&'*+/=?^`{|}~-]+@[A-Za-z0-9.-]+")) {
             throw new IllegalArgumentException("'" + text + "' is not one plain e-mail address");
@@ -69,10 +84,11 @@ final class NotificationReader {
         boolean isCriticalOnly = section.optional("severity", ValueKind.oneOf("warning", "critical"), "warning")
                 .equals("critical");
         Optional<Path> caFile = section.optional("caFile", file);
+        Optional<HostPort> proxy = section.optional("proxy", PROXY);
         Optional<Route> route = section.choice("type", ValueKind.oneOf("webhook", "email"), KEYS_OF_TYPES)
                 .map(type -> type.equals("webhook") ? webhook(section) : email(section));
         section.finish();
-        return route.map(way -> new Target(name, isCriticalOnly, caFile, way));
+        return route.map(way -> new Target(name, isCriticalOnly, caFile, proxy, way));
     }
 
     private Route webhook(Section section) {
@@ -81,7 +97,10 @@ final class NotificationReader {
             section.reject("url", what, "either url or urlFile");
         }
         return new Webhook(
-                section.optional("url", URL), section.optional("urlFile", file), section.optional("tokenFile", file));
+                section.optional("url", URL),
+                section.optional("urlFile", file),
+                section.optional("tokenFile", file),
+                section.optional("card", ValueKind.TRUTH, true));
     }
 
     private Route email(Section section) {
@@ -93,6 +112,9 @@ final class NotificationReader {
         } else if (section.has("user") && encryption == Encryption.NONE) {
             section.reject("encryption", "would send the password in the clear", "starttls or tls");
         }
+        if (section.has("oauth") && !section.has("user")) {
+            section.reject("user", "missing", "the mailbox as user, and the application's secret in passwordFile");
+        }
         List<String> to = section.oneOrMore("to", ADDRESS);
         if (to.isEmpty()) {
             section.reject("to", "names nobody", "one address or a list of them");
@@ -102,7 +124,20 @@ final class NotificationReader {
                 encryption,
                 section.optional("user", ValueKind.TEXT),
                 section.optional("passwordFile", file),
+                section.section("oauth").map(NotificationReader::oauth),
                 section.required("from", ADDRESS),
                 to);
+    }
+
+    private static OAuth oauth(Section section) {
+        OAuth oauth = new OAuth(
+                section.required("tokenUrl", URL),
+                section.required("clientId", ValueKind.TEXT),
+                section.optional("scope", ValueKind.TEXT, "https://outlook.office365.com/.default"));
+        if (!oauth.tokenUrl().getScheme().equalsIgnoreCase("https")) {
+            section.reject("tokenUrl", "would send the secret in the clear", "an https URL");
+        }
+        section.finish();
+        return oauth;
     }
 }

@@ -27,8 +27,10 @@ public interface Courier {
 
     /** Touches neither files nor the network yet. */
     static Courier to(Target target, Secrets secrets) {
+        ServerTrust trust = new ServerTrust(target.caFile());
+        WebClient client = new WebClient(trust, target.proxy());
         return target.route() instanceof Webhook webhook
-                ? new WebhookCourier(webhook, new ServerTrust(target.caFile()), secrets)
-                : new MailCourier((Email) target.route(), new ServerTrust(target.caFile()), secrets);
+                ? new WebhookCourier(webhook, client, secrets)
+                : new MailCourier((Email) target.route(), trust, client, secrets);
     }
 }

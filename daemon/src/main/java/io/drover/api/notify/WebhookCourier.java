@@ -6,34 +6,19 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.Fault;
-import io.drover.tls.ServerTrust;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
-import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 
-/** Posts notifications as JSON. Chat services show its field {@code text}. */
-final class WebhookCourier implements Courier {
-    private final Webhook webhook;
-    private final ServerTrust trust;
-    private final Secrets secrets;
-    private @Nullable HttpClient client;
-
-    WebhookCourier(Webhook webhook, ServerTrust trust, Secrets secrets) {
-        this.webhook = webhook;
-        this.trust = trust;
-        this.secrets = secrets;
-    }
-
+/** Posts notifications as JSON. Teams shows its card, and other chat services its field {@code text}. */
+record WebhookCourier(Webhook webhook, WebClient client, Secrets secrets) implements Courier {
     @Override
     public void deliver(Notification notification) throws IOException {
         URI url = url();
         HttpRequest.Builder request = HttpRequest.newBuilder(url)
-                .timeout(STEP_TIMEOUT)
                 .header("Content-Type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(json(notification)));
         if (webhook.tokenFile().isPresent()) {
@@ -43,7 +28,10 @@ final class WebhookCourier implements Courier {
             }
             request.header("Authorization", "Bearer " + token);
         }
-        int status = send(request.build());
+        // The body is not read, because it may never end.
+        HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
+        response.body().close();
+        int status = response.statusCode();
         if (status / 100 != 2) {
             throw new IOException(url.getHost() + " answers with HTTP status " + status);
         }
@@ -60,27 +48,7 @@ final class WebhookCourier implements Courier {
         }
     }
 
-    private int send(HttpRequest request) throws IOException {
-        if (client == null) {
-            client = HttpClient.newBuilder()
-                    .version(HttpClient.Version.HTTP_1_1)
-                    .sslContext(trust.context())
-                    .build();
-        }
-        try {
-            // The body is not read, because it may never end.
-            HttpResponse<InputStream> response = client.send(request, HttpResponse.BodyHandlers.ofInputStream());
-            response.body().close();
-            return response.statusCode();
-        } catch (IOException | IllegalArgumentException e) {
-            throw new IOException(request.uri().getHost() + ": " + ServerTrust.explain(e), e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        }
-    }
-
-    private static String json(Notification notification) {
+    private String json(Notification notification) {
         ObjectNode json = JsonNodeFactory.instance
                 .objectNode()
                 .put("title", notification.title())
@@ -90,7 +58,33 @@ final class WebhookCourier implements Courier {
                 .put("at", notification.at().toString());
         add(notification.begun(), json.putArray("begun"));
         add(notification.over(), json.putArray("over"));
+        if (webhook.hasCard()) {
+            addCard(notification, json.putArray("attachments").addObject());
+        }
         return ProtoJson.compact(json);
+    }
+
+    /** Services in the manner of Slack have attachments too, and want a fallback in each. */
+    private static void addCard(Notification notification, ObjectNode attachment) {
+        ArrayNode body = attachment
+                .put("fallback", notification.title())
+                .put("contentType", "application/vnd.microsoft.card.adaptive")
+                .putObject("content")
+                .put("type", "AdaptiveCard")
+                .put("version", "1.2")
+                .putArray("body");
+        addParagraph(notification.title(), body).put("weight", "Bolder");
+        notification.text().lines().filter(line -> !line.isEmpty()).forEach(line -> addParagraph(line, body));
+    }
+
+    /** A run of text is shown as it is, whereas a text block would take a VM's name for Markdown. */
+    private static ObjectNode addParagraph(String text, ArrayNode body) {
+        return body.addObject()
+                .put("type", "RichTextBlock")
+                .putArray("inlines")
+                .addObject()
+                .put("type", "TextRun")
+                .put("text", text);
     }
 
     private static void add(List<Fault> faults, ArrayNode array) {

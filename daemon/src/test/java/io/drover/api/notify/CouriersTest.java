@@ -9,6 +9,7 @@ import com.sun.net.httpserver.HttpServer;
 import io.drover.config.HostPort;
 import io.drover.config.NotificationConfig.Email;
 import io.drover.config.NotificationConfig.Encryption;
+import io.drover.config.NotificationConfig.OAuth;
 import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
@@ -69,6 +70,8 @@ class CouriersTest {
     private final Map<String, String> secrets = new HashMap<>(Map.of("password", "s3cret"));
     private Optional<Path> caFile = Optional.of(folder.resolve("ca.pem"));
     private String host = "127.0.0.1";
+    private Optional<HostPort> proxy = Optional.empty();
+    private Optional<OAuth> oauth = Optional.empty();
 
     @BeforeAll
     static void startMailServer() throws IOException {
@@ -100,7 +103,7 @@ class CouriersTest {
     }
 
     private void deliver(Route route) throws IOException {
-        Courier.to(new Target("t", false, caFile, route), file -> secrets.get(file.toString()))
+        Courier.to(new Target("t", false, caFile, proxy, route), file -> secrets.get(file.toString()))
                 .deliver(NOTIFICATION);
     }
 
@@ -108,7 +111,8 @@ class CouriersTest {
         Files.deleteIfExists(folder.resolve("inbox"));
         Optional<String> user = Optional.of("drover").filter(name -> ours != Encryption.NONE);
         HostPort server = new HostPort(host, ports.get(theirs));
-        deliver(new Email(server, ours, user, user.map(name -> Path.of("password")), "d@example.org", List.of(to)));
+        deliver(new Email(
+                server, ours, user, user.map(name -> Path.of("password")), oauth, "d@example.org", List.of(to)));
         return Files.readAllLines(folder.resolve("inbox"));
     }
 
@@ -165,7 +169,8 @@ class CouriersTest {
             exchange.close();
         });
         server.start();
-        Webhook webhook = new Webhook(Optional.empty(), Optional.of(Path.of("url")), Optional.of(Path.of("password")));
+        Webhook webhook =
+                new Webhook(Optional.empty(), Optional.of(Path.of("url")), Optional.of(Path.of("password")), true);
         secrets.put("url", "http://127.0.0.1:" + server.getAddress().getPort() + "/hook/s3cret");
         try {
             deliver(webhook);
@@ -181,6 +186,9 @@ class CouriersTest {
         assertThat(got.get(0)).isEqualTo("Bearer s3cret");
         JsonNode json = new ObjectMapper().readTree(got.get(1));
         assertThat(json.get("title").asText()).isEqualTo(TITLE);
+        assertThat(json.at("/attachments/0/content/type").asText()).isEqualTo("AdaptiveCard");
+        assertThat(json.at("/attachments/0/content/body/3/inlines/0/text").asText())
+                .isEqualTo("OVER: node hv2 is down");
         assertThat(json.at("/begun/0/subject").asText()).isEqualTo("Büro");
         assertThat(json.get("over"))
                 .hasToString("[{\"kind\":\"node_down\",\"subject\":\"hv2\",\"severity\":\"critical\","
@@ -192,7 +200,39 @@ class CouriersTest {
         URI url = URI.create("https://127.0.0.1:" + ports.get(Encryption.TLS));
         caFile = Optional.empty();
 
-        assertThatThrownBy(() -> deliver(new Webhook(Optional.of(url), Optional.empty(), Optional.empty())))
+        assertThatThrownBy(() -> deliver(new Webhook(Optional.of(url), Optional.empty(), Optional.empty(), true)))
                 .hasMessageContaining("name its authority in caFile");
+    }
+
+    @Test
+    void webhookAndTokenGoThroughTheProxyAndMailLogsInWithThatToken() throws IOException {
+        List<String> got = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+        server.createContext("/", exchange -> {
+            String sent = new String(exchange.getRequestBody().readAllBytes(), StandardCharsets.UTF_8);
+            got.add(exchange.getRequestURI() + " " + sent);
+            byte[] answer = (sent.endsWith("client_secret=s3cret")
+                            ? "{\"access_token\": \"t0ken\"}"
+                            : "{\"error_description\": \"The secret is wrong.\"}")
+                    .getBytes(StandardCharsets.UTF_8);
+            exchange.sendResponseHeaders(200, answer.length);
+            exchange.getResponseBody().write(answer);
+            exchange.close();
+        });
+        server.start();
+        proxy = Optional.of(new HostPort("127.0.0.1", server.getAddress().getPort()));
+        oauth = Optional.of(new OAuth(URI.create("http://login.invalid/token"), "app", "mail"));
+        try {
+            deliver(new Webhook(
+                    Optional.of(URI.create("http://chat.invalid/hook")), Optional.empty(), Optional.empty(), false));
+            assertThat(got.get(0)).startsWith("http://chat.invalid/hook {").doesNotContain("attachments");
+
+            assertThat(mail(Encryption.STARTTLS, Encryption.STARTTLS, "a@example.org"))
+                    .startsWith("a@example.org login");
+            secrets.put("password", "old");
+            assertMailFails(Encryption.STARTTLS, Encryption.STARTTLS, "The secret is wrong.");
+        } finally {
+            server.stop(0);
+        }
     }
 }

@@ -220,8 +220,8 @@ class NotifierTest {
     }
 
     private void start(String node) {
-        Webhook route = new Webhook(Optional.empty(), Optional.empty(), Optional.empty());
-        Target target = new Target("chat", isCriticalOnly, Optional.empty(), route);
+        Webhook route = new Webhook(Optional.empty(), Optional.empty(), Optional.empty(), true);
+        Target target = new Target("chat", isCriticalOnly, Optional.empty(), Optional.empty(), route);
         FakeAgent agent = new FakeAgent(node);
         ToldFaults told = new ToldFaults(agent, folder.resolve(node));
         agents.put(node, new Notifier(target, Duration.ofSeconds(10), this::deliver, told, agent));
