@@ -116,6 +116,7 @@ needs_of() { # PART
             wants_powershell=1
             ;;
         wine)
+            needs_peers
             [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"
             [[ -d ${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk ]] || needs_micromamba "the JDK for Wine"
             needs_node

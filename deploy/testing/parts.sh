@@ -26,7 +26,7 @@ further_parts() {
 minutes_of() { # PART
     case $1 in
         usual) echo 28 ;;
-        packages | mistakes) echo 22 ;;
+        packages | mistakes | scripts) echo 22 ;;
         search | defects | seeds | crashes | extended | quickstart-busy | endurance | reproducible | upgrade-*) echo 20 ;;
         *,* | ChangingHosts* | Failing* | LinuxGuest* | PatchNight* | WindowsCluster*) echo 20 ;;
         *) echo 15 ;;
@@ -120,6 +120,13 @@ run_classes() { # CLASS[#METHOD],... [MAVEN-ARGUMENT...]
         ! echo "deploy/test: no test matches $1"
 }
 
+# The limit is about four times what the script needs. It also fetches the JDK.
+run_wine() {
+    timeout --foreground --verbose 8m deploy/check-wine &&
+        run_classes 'KerberosHostsTest#aWindowsJvm*' \
+            -Ddrover.windowsJava="${XDG_CACHE_HOME:-$HOME/.cache}/drover/windows-jdk/Library/lib/jvm/bin/java.exe"
+}
+
 run_scripts() {
     local check status=0
     for check in launchers package-scripts powershell windows-package; do
@@ -166,8 +173,7 @@ run_part() { # PART
         page) build && deploy/check-page ;;
         login) build && deploy/check-page --login ;;
         scripts) build && run_scripts ;;
-        # The limit is about four times what it needs.
-        wine) build && timeout --foreground --verbose 8m deploy/check-wine ;;
+        wine) build && run_wine ;;
         quickstart) deploy/quickstart --check ;;
         quickstart-hyperv) deploy/quickstart --hyperv --check ;;
         quickstart-busy) run_busy_quickstarts ;;

@@ -2,6 +2,7 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.drover.config.HypervisorConfig;
@@ -12,6 +13,7 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -108,6 +110,18 @@ class EncryptedHostsTest {
     void trustedCertificatesMayBeInAStoreWithoutAPassword() throws Exception {
         Path store = trustStore("trust.p12", null);
         try (Hypervisor two = HypervHypervisor.of(config("HV2", basic(), Optional.of(store)))) {
+            assertThat(OneMove.guests(two)).contains("vm02=RUNNING");
+        }
+    }
+
+    @Test
+    void aNewCertificateIsTrustedWithoutARestart() throws Exception {
+        Path trusted = SelfSigned.of(folder, "dns:former.drover.test").pem();
+        try (Hypervisor two = HypervHypervisor.of(config("HV2", basic(), Optional.of(trusted)))) {
+            assertThatThrownBy(() -> OneMove.guests(two)).hasMessageContaining("certificat");
+
+            Files.write(trusted, Files.readAllBytes(hosts.trustedPem().orElseThrow()));
+
             assertThat(OneMove.guests(two)).contains("vm02=RUNNING");
         }
     }

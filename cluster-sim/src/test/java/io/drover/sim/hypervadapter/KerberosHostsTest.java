@@ -7,24 +7,31 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.cli.Drover;
 import io.drover.hyperv.wsman.Kdc;
+import io.drover.hyperv.wsman.SspiProbe;
 import io.drover.sim.DroverSim;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.Writer;
 import java.net.URI;
+import java.net.http.HttpClient;
+import java.net.http.HttpRequest;
+import java.net.http.HttpRequest.BodyPublishers;
+import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The adapter and the command against emulated hosts that take tickets of a real KDC, all in processes of their own. */
@@ -33,7 +40,7 @@ import org.junit.jupiter.api.io.TempDir;
 @Tag("extended")
 class KerberosHostsTest {
     private static final String CLIENT = "drover@" + Kdc.REALM;
-    private static final List<String> NAMES = List.of("hv1.drover.test", "hv2.drover.test");
+    private static final List<String> NAMES = List.of("hv1.drover.test", "hv2.drover.test", "hv3.drover.test");
 
     @TempDir
     static Path folder;
@@ -60,11 +67,22 @@ class KerberosHostsTest {
         }
         names = Files.writeString(
                 folder.resolve("names"),
-                "127.0.0.1 localhost\n127.0.0.1 hv1.drover.test\n127.0.0.1 hv2.drover.test\n127.0.0.1 hv9.drover.test\n");
+                "127.0.0.1 localhost\n127.0.0.1 hv1.drover.test\n127.0.0.1 hv2.drover.test\n127.0.0.1 hv3.drover.test\n127.0.0.1 hv9.drover.test\n");
         Path storage = folder.resolve("site");
         Process hosts = java(
                 DroverSim.class,
-                List.of("hyperv-hosts", "--vms", "1", "--speed", "4", "-o", "json", "--storage", storage.toString()),
+                List.of(
+                        "hyperv-hosts",
+                        "--hosts",
+                        "3",
+                        "--vms",
+                        "1",
+                        "--speed",
+                        "4",
+                        "-o",
+                        "json",
+                        "--storage",
+                        storage.toString()),
                 List.of("--keytab", ofHosts.toString()));
         site = json(hosts.inputReader(StandardCharsets.UTF_8));
         adapter = java(
@@ -93,6 +111,7 @@ class KerberosHostsTest {
         List<String> command = new ArrayList<>();
         command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
         command.add("-XX:TieredStopAtLevel=1");
+        command.add(SspiProbe.JVM_OPTION);
         command.add("-Djava.security.krb5.conf=" + kdc.krb5Conf());
         command.add("-Djdk.net.hosts.file=" + names);
         command.add(program.getName());
@@ -122,10 +141,14 @@ class KerberosHostsTest {
     }
 
     private static String ask(String line) throws IOException {
-        Writer in = adapter.outputWriter(StandardCharsets.UTF_8);
+        return ask(adapter, line);
+    }
+
+    private static String ask(Process process, String line) throws IOException {
+        Writer in = process.outputWriter(StandardCharsets.UTF_8);
         in.write(line + "\n");
         in.flush();
-        return String.valueOf(adapter.inputReader(StandardCharsets.UTF_8).readLine());
+        return String.valueOf(process.inputReader(StandardCharsets.UTF_8).readLine());
     }
 
     @Test
@@ -146,6 +169,37 @@ class KerberosHostsTest {
                 .contains("HTTP/hv9.drover.test", "REMEDY expected: the service", "setspn -L");
     }
 
+    /** The first token of a session has no binding yet, so only the second shows a wrong one. */
+    @Test
+    void aBindingIsCheckedAtEachHardeningLevel() throws Exception {
+        Process windows = java(
+                SspiProbe.class,
+                List.of(CLIENT, keytab.toString()),
+                List.of(site.get("trust").asText()));
+        String host = at("hv3", "hv3.drover.test");
+        List<String> answers = new ArrayList<>();
+        for (String level :
+                List.of("binding-ignored&on=true", "binding-ignored&on=false", "binding-required&on=true")) {
+            URI control = URI.create(site.get("control").asText() + "misbehave?host=hv3&name=" + level);
+            HttpClient.newHttpClient()
+                    .send(
+                            HttpRequest.newBuilder(control)
+                                    .POST(BodyPublishers.noBody())
+                                    .build(),
+                            BodyHandlers.discarding());
+            answers.add(ask(windows, host + " KEPT") + " " + ask(windows, host + " DROPPED") + " "
+                    + ask(windows, host + " OF_ANOTHER_SERVER"));
+        }
+
+        assertThat(answers)
+                .containsExactly(
+                        "ACCEPTED ACCEPTED ACCEPTED",
+                        "ACCEPTED ACCEPTED UNAUTHORIZED",
+                        "ACCEPTED UNAUTHORIZED UNAUTHORIZED");
+        assertThat(ask("look keytab " + host)).startsWith("FAILED UNAUTHORIZED").contains("CbtHardeningLevel");
+        assertThat(ask(windows, at("hv3", "hv9.drover.test") + " KEPT")).isEqualTo("KERBEROS_WRONG_SERVICE");
+    }
+
     /** One test, because what is in the cache is one thing after the other. */
     @Test
     void ownTicketsAreThoseOfKinitAndOnesThatHaveExpiredAreSaidToHave() throws Exception {
@@ -162,8 +216,8 @@ class KerberosHostsTest {
         assertThatTheCommandDoesAsWell(hv1);
     }
 
-    private static void assertThatTheCommandDoesAsWell(String host) throws Exception {
-        Path file = Files.writeString(folder.resolve("agent.yaml"), """
+    private static Path configuration(String host) throws IOException {
+        return Files.writeString(folder.resolve("agent.yaml"), """
                 cluster: test
                 node: node1
                 dataDirectory: data
@@ -176,12 +230,60 @@ class KerberosHostsTest {
                   trustedCertificates: %s
                 """.formatted(
                         host, site.get("trust").asText()));
+    }
+
+    private static void assertThatTheCommandDoesAsWell(String host) throws Exception {
         Process command = java(
                 Drover.class,
                 List.of("host", "settings", "--no-vms"),
-                List.of("--config", file.toString(), "-o", "json"));
+                List.of("--config", configuration(host).toString(), "-o", "json"));
         JsonNode said = new ObjectMapper().readTree(command.inputReader(StandardCharsets.UTF_8));
         assertThat(said.get(0).get("host").asText()).isEqualTo("hv1.drover.test");
         assertThat(said.get(0).at("/settings/authentication").asText()).isEqualTo("kerberos");
+    }
+
+    /** Wine hands the calls to MIT's library, without their bindings. "deploy/test wine" names the JDK. */
+    @Test
+    @EnabledIfSystemProperty(named = "drover.windowsJava", matches = ".+")
+    void aWindowsJvmLogsInThroughSspi() throws Exception {
+        Path tickets = folder.resolve("tickets-of-wine");
+        assertThat(settingsUnderWine(tickets)).contains("Windows says 0x8009030E");
+
+        Files.move(kdc.kinit(CLIENT, keytab, "1h", "wine"), tickets);
+
+        assertThat(settingsUnderWine(tickets)).containsPattern("hv1.drover.test +enabled +kerberos");
+    }
+
+    private static String settingsUnderWine(Path tickets) throws Exception {
+        Path said = folder.resolve("said-under-wine");
+        ProcessBuilder wine = new ProcessBuilder(
+                        "/usr/lib/wine/wine64",
+                        System.getProperty("drover.windowsJava"),
+                        "-XX:TieredStopAtLevel=1",
+                        "-Djdk.net.hosts.file=" + names,
+                        Drover.class.getName(),
+                        "host",
+                        "settings",
+                        "--no-vms",
+                        "--config",
+                        configuration(at("hv1", "hv1.drover.test")).toString())
+                .directory(folder.toFile())
+                .redirectErrorStream(true)
+                .redirectOutput(said.toFile());
+        wine.environment()
+                .putAll(Map.of(
+                        "CLASSPATH", System.getProperty("java.class.path").replace(':', ';'),
+                        "KRB5_CONFIG", kdc.krb5Conf().toString(),
+                        "KRB5CCNAME", "FILE:" + tickets,
+                        "TMPDIR", folder.toString(),
+                        "WINEPREFIX", folder.resolve("wine").toString(),
+                        "WINEDEBUG", "-all",
+                        "WINEDLLOVERRIDES", "mscoree,mshtml,winemenubuilder.exe="));
+        wine.start().waitFor();
+        wine.command("/usr/lib/wine/wineserver64", "-w")
+                .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .start()
+                .waitFor();
+        return Files.readString(said, StandardCharsets.ISO_8859_1);
     }
 }

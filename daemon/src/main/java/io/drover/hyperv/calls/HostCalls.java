@@ -13,6 +13,7 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,6 +100,20 @@ public final class HostCalls {
         } catch (CimException e) {
             throw ErrorCodes.exception("cannot read " + what, e);
         }
+    }
+
+    /** Like {@link #list}, but returns the host's own references to the objects. */
+    public List<CimReference> references(String what, CimQuery query) {
+        try {
+            return session.references(query, CALL);
+        } catch (CimException e) {
+            throw ErrorCodes.exception("cannot read " + what, e);
+        }
+    }
+
+    /** Returns when the certificate of the host's WinRM expires; empty before its first answer, and without TLS. */
+    public Optional<Instant> certificateEnd() {
+        return session.certificate().map(found -> found.getNotAfter().toInstant());
     }
 
     /** Like {@link #list}, for a class or namespace that some hosts lack. Those have no such objects. */

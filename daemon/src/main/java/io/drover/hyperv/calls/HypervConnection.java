@@ -12,13 +12,12 @@ import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.platform.files.SecretText;
+import io.drover.tls.ReloadingTrust;
 import io.drover.tls.ServerTrust;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -38,7 +37,6 @@ import javax.net.ssl.TrustManagerFactory;
 
 /** Creates a session from the configuration. Secrets are read on demand and never disclosed. */
 public final class HypervConnection {
-    private static final int SECRET_MAX = 4096;
     private static final int TRUST_MAX = 1 << 20;
 
     /** Enough for what the VMs in the usual start slots read at once. WinRM allows 300. */
@@ -105,19 +103,8 @@ public final class HypervConnection {
     }
 
     private static char[] secret(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
-            byte[] bytes = in.readNBytes(SECRET_MAX + 1);
-            if (bytes.length > SECRET_MAX) {
-                throw new IOException("more than " + SECRET_MAX + " bytes");
-            }
-            CharBuffer text = StandardCharsets.UTF_8.decode(ByteBuffer.wrap(bytes));
-            int end = text.limit();
-            while (end > 0 && (text.get(end - 1) == '\n' || text.get(end - 1) == '\r')) {
-                end--;
-            }
-            char[] secret = new char[end];
-            text.get(secret);
-            return secret;
+        try {
+            return SecretText.read(file).toCharArray();
         } catch (IOException e) {
             throw unreadable("password file", file, e);
         }
@@ -141,7 +128,10 @@ public final class HypervConnection {
 
     private static SSLContext tls(HypervisorConfig.Hyperv config) throws IOException, GeneralSecurityException {
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys(config.login()), trust(config.trustedCertificates()), null);
+        tls.init(
+                keys(config.login()),
+                new TrustManager[] {new ReloadingTrust(() -> trust(config.trustedCertificates()))},
+                null);
         return tls;
     }
 

@@ -10,6 +10,10 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostFinding;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
+import java.time.ZoneOffset;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,6 +25,7 @@ import org.slf4j.LoggerFactory;
 /** Finds problems on a host with clustered VMs. The number of calls does not grow with the VM count. */
 public final class HostInspection {
     private static final Logger LOG = LoggerFactory.getLogger(HostInspection.class);
+    private static final Duration CERTIFICATE_NOTICE = Duration.ofDays(30);
 
     private final HostCalls calls;
     private final Inventory inventory;
@@ -53,7 +58,19 @@ public final class HostInspection {
         findings.addAll(putRight(AutomaticAction.START, settled));
         findings.addAll(recoveryActions(
                 settled.stream().filter(HostInspection::mayBeRecovered).toList()));
+        calls.certificateEnd().flatMap(end -> ofCertificate(end, Instant.now())).ifPresent(findings::add);
         return findings;
+    }
+
+    /** Agent and guard both lose Hyper-V when WinRM's certificate expires. */
+    static Optional<HostFinding> ofCertificate(Instant end, Instant now) {
+        return now.plus(CERTIFICATE_NOTICE).isBefore(end)
+                ? Optional.empty()
+                : Optional.of(
+                        new HostFinding(
+                                HealthLevel.WARNING,
+                                "WinRM's certificate expires on " + LocalDate.ofInstant(end, ZoneOffset.UTC)
+                                        + ", and Drover cannot reach Hyper-V after that; run Install-Drover.ps1 again on this host"));
     }
 
     /**

@@ -1,8 +1,10 @@
 package io.drover.hyperv.wsman;
 
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -56,6 +58,11 @@ public interface CimSession extends AutoCloseable {
      * @param within a positive timeout
      */
     CimIdentity identify(Duration within);
+
+    /** Returns the certificate that the host has shown last; empty before its first answer, and without TLS. */
+    default Optional<X509Certificate> certificate() {
+        return Optional.empty();
+    }
 
     /** Cancels calls in progress and releases the connections. */
     @Override

@@ -11,6 +11,7 @@ import java.net.http.HttpConnectTimeoutException;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.security.cert.CertificateException;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,6 +26,8 @@ import java.util.concurrent.TimeoutException;
 import javax.net.ssl.SNIHostName;
 import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLParameters;
+import javax.net.ssl.SSLPeerUnverifiedException;
+import javax.net.ssl.SSLSession;
 
 /**
  * Sends requests to one host over a bounded number of connections, one request at a time on each. Uses HTTP/1.1 with no
@@ -39,6 +42,7 @@ final class HttpExchanges implements AutoCloseable {
     private final Semaphore connections;
     private final Map<NotedBody, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
     private volatile boolean closed;
+    private volatile Optional<X509Certificate> certificate = Optional.empty();
 
     /** Whether requests go to loopback, which works while the host's own address has no link. */
     private volatile boolean isOnLoopback;
@@ -55,13 +59,34 @@ final class HttpExchanges implements AutoCloseable {
                 .executor(Executors.newCachedThreadPool(HttpExchanges::thread));
         settings.tls().ifPresent(builder::sslContext);
         this.isOnLoopback = settings.isOwnHost();
+        this.client = builder.sslParameters(tlsParameters(settings)).build();
+    }
+
+    private static SSLParameters tlsParameters(WsmanSettings settings) {
+        SSLParameters parameters = new SSLParameters();
         if (settings.isOwnHost()) {
             // The certificate is checked against this name, whatever the address.
-            SSLParameters named = new SSLParameters();
-            named.setServerNames(List.of(new SNIHostName(settings.endpoint().getHost())));
-            builder.sslParameters(named);
+            parameters.setServerNames(
+                    List.of(new SNIHostName(settings.endpoint().getHost())));
         }
-        this.client = builder.build();
+        if (settings.authentication() instanceof WsmanAuthentication.ClientCertificate) {
+            // With TLS 1.3, WinRM asks for the certificate after the handshake, which Java does not implement.
+            parameters.setProtocols(new String[] {"TLSv1.2"});
+        }
+        return parameters;
+    }
+
+    /** Returns the certificate that the host has shown last; empty before its first answer, and without TLS. */
+    Optional<X509Certificate> certificate() {
+        return certificate;
+    }
+
+    private static Optional<X509Certificate> certificateOf(SSLSession session) {
+        try {
+            return Optional.of((X509Certificate) session.getPeerCertificates()[0]);
+        } catch (SSLPeerUnverifiedException e) {
+            return Optional.empty();
+        }
     }
 
     private static Thread thread(Runnable work) {
@@ -164,10 +189,13 @@ final class HttpExchanges implements AutoCloseable {
      */
     private Optional<Answer> sendProven(Envelopes.Request request, Deadline deadline, boolean mayRenew)
             throws Broken, InterruptedException {
-        try (Prover.Proof proof = prover.begin(deadline)) {
+        Optional<X509Certificate> assumed = certificate;
+        try (Prover.Proof proof = prover.begin(assumed, deadline)) {
             NotedBody body = new NotedBody(request.document());
             HttpResponse<byte[]> response = await(request, http(proof, body), body, deadline);
-            if (response.statusCode() == UNAUTHORIZED && proof.isOutdated() && mayRenew && !deadline.isOver()) {
+            Optional<X509Certificate> shown = response.sslSession().flatMap(HttpExchanges::certificateOf);
+            certificate = shown;
+            if (response.statusCode() == UNAUTHORIZED && proof.isOutdated(shown) && mayRenew && !deadline.isOver()) {
                 return Optional.empty();
             }
             proof.check(response.statusCode(), response.headers());

@@ -68,6 +68,18 @@ final class KerberosFailures {
                 .build();
     }
 
+    /** Takes the status that SSPI has returned. */
+    static CimException ofWindows(Kind kind, String service, String status) {
+        String remedy = switch (kind) {
+            case KERBEROS_NO_CREDENTIALS -> "expected: an account of the domain; a local one has no tickets";
+            case KERBEROS_KDC_UNREACHABLE -> "expected: a domain controller that answers; see nltest /dsgetdc:";
+            default -> remedy(kind, service);
+        };
+        return CimException.of(kind, "Kerberos for " + service + ": Windows says " + status)
+                .remedy(remedy)
+                .build();
+    }
+
     static CimException unproven(String service) {
         return CimException.of(
                         Kind.KERBEROS_OTHER,

@@ -4,9 +4,11 @@ import io.drover.hyperv.wsman.CimException.Kind;
 import java.net.http.HttpHeaders;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
+import java.security.cert.X509Certificate;
 import java.time.InstantSource;
 import java.util.Base64;
 import java.util.Optional;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -15,6 +17,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import javax.security.auth.Subject;
 import javax.security.auth.login.LoginException;
 import org.ietf.jgss.GSSContext;
@@ -24,7 +27,7 @@ import org.ietf.jgss.GSSName;
 import org.ietf.jgss.Oid;
 
 /**
- * Authenticates with Kerberos over SPNEGO using JGSS, one token per request. Tickets are fetched on a dedicated thread,
+ * Authenticates with Kerberos through SSPI or JGSS, one token per request. Tickets are fetched on a dedicated thread,
  * because the JDK waits uninterruptibly for a silent KDC until its own configured timeout.
  */
 final class KerberosProver implements Prover {
@@ -33,10 +36,13 @@ final class KerberosProver implements Prover {
 
     private final WsmanAuthentication.Kerberos settings;
     private final String host;
+    private final Optional<SecurityLibrary> sspi;
     private final KerberosLogin login;
     private final ThreadPoolExecutor thread;
 
-    KerberosProver(WsmanAuthentication.Kerberos settings, String host) {
+    /** Asks for SSPI only if the tickets are the system's. */
+    KerberosProver(WsmanAuthentication.Kerberos settings, String host, Supplier<Optional<SecurityLibrary>> sspi) {
+        this.sspi = settings.ticket() instanceof WsmanAuthentication.Ticket.OfSystem ? sspi.get() : Optional.empty();
         this.settings = settings;
         this.host = host;
         this.login = new KerberosLogin(settings.ticket(), InstantSource.system());
@@ -52,8 +58,8 @@ final class KerberosProver implements Prover {
     }
 
     @Override
-    public Proof begin(Deadline deadline) throws InterruptedException {
-        Future<Proof> made = submit();
+    public Proof begin(Optional<X509Certificate> certificate, Deadline deadline) throws InterruptedException {
+        Future<Proof> made = submit(() -> sspi.isPresent() ? ofWindows(sspi.get(), certificate) : make());
         try {
             return made.get(deadline.remainingNs(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
@@ -68,9 +74,9 @@ final class KerberosProver implements Prover {
         }
     }
 
-    private Future<Proof> submit() {
+    private Future<Proof> submit(Callable<Proof> making) {
         try {
-            return thread.submit(this::make);
+            return thread.submit(making);
         } catch (RejectedExecutionException e) {
             throw CimException.of(
                             thread.isShutdown() ? Kind.CANCELLED : Kind.BUSY,
@@ -79,6 +85,23 @@ final class KerberosProver implements Prover {
                                             ? "the session is closed"
                                             : QUEUE_MAX + " requests are waiting"))
                     .build();
+        }
+    }
+
+    /** The JDK's bridge stands in after a failure for which Windows names no cause that is known. */
+    private Proof ofWindows(SecurityLibrary library, Optional<X509Certificate> certificate) {
+        try {
+            return SspiProof.of(library, service(), settings.mutual(), certificate);
+        } catch (CimException first) {
+            if (first.kind() != Kind.KERBEROS_OTHER) {
+                throw first;
+            }
+            try {
+                return make();
+            } catch (GSSException | CimException second) {
+                first.addSuppressed(second);
+                throw first;
+            }
         }
     }
 
@@ -155,7 +178,7 @@ final class KerberosProver implements Prover {
         }
 
         @Override
-        public boolean isOutdated() {
+        public boolean isOutdated(Optional<X509Certificate> shown) {
             return isOutdated.getAsBoolean();
         }
 

@@ -1,6 +1,7 @@
 package io.drover.hyperv.wsman;
 
 import java.net.http.HttpHeaders;
+import java.security.cert.X509Certificate;
 import java.util.Base64;
 import java.util.Optional;
 
@@ -9,9 +10,10 @@ interface Prover {
     /**
      * Prepares the proof for one request. May block, but not past the deadline.
      *
+     * @param certificate the host's, as of its last answer; empty before the first
      * @throws CimException if no credentials are available
      */
-    Proof begin(Deadline deadline) throws InterruptedException;
+    Proof begin(Optional<X509Certificate> certificate, Deadline deadline) throws InterruptedException;
 
     /** Releases the credentials. */
     default void close() {}
@@ -23,9 +25,9 @@ interface Prover {
 
         /**
          * Called when the host has rejected the proof. Discards the credentials and returns whether they predate the
-         * request, in which case a new proof may be accepted.
+         * request or were bound to another certificate than the host has shown. A new proof may be accepted then.
          */
-        default boolean isOutdated() {
+        default boolean isOutdated(Optional<X509Certificate> shown) {
             return false;
         }
 
@@ -44,12 +46,12 @@ interface Prover {
     static Prover of(WsmanSettings settings) {
         WsmanAuthentication authentication = settings.authentication();
         if (authentication instanceof WsmanAuthentication.Kerberos kerberos) {
-            return new KerberosProver(kerberos, settings.endpoint().getHost());
+            return new KerberosProver(kerberos, settings.endpoint().getHost(), SecurityLibrary::ofSystem);
         }
         if (authentication instanceof WsmanAuthentication.Basic basic) {
-            return deadline -> () -> Passwords.basic(basic);
+            return (certificate, deadline) -> () -> Passwords.basic(basic);
         }
-        return deadline -> () -> WsmanNames.MUTUAL_TLS;
+        return (certificate, deadline) -> () -> WsmanNames.MUTUAL_TLS;
     }
 
     /** Returns the token from a host's response. */

@@ -3,6 +3,7 @@ package io.drover.hyperv.wsman;
 import io.drover.hyperv.wsman.CimException.Kind;
 import io.drover.platform.remote.RemoteText;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,11 +20,11 @@ public final class WsmanSession implements CimSession {
     private final HttpExchanges exchanges;
     private final Consumer<? super WsmanExchange> listener;
 
-    private WsmanSession(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
+    WsmanSession(WsmanSettings settings, Prover prover, Consumer<? super WsmanExchange> listener) {
         this.listener = listener;
         this.settings = settings;
         this.envelopes = new Envelopes(settings.endpoint().toString(), settings.limits());
-        this.exchanges = new HttpExchanges(settings, Prover.of(settings));
+        this.exchanges = new HttpExchanges(settings, prover);
     }
 
     /** Creates a session without sending anything. */
@@ -37,7 +38,7 @@ public final class WsmanSession implements CimSession {
      * @param listener receives each exchange that got a response, including faults, on the calling thread
      */
     public static WsmanSession of(WsmanSettings settings, Consumer<? super WsmanExchange> listener) {
-        return new WsmanSession(settings, listener);
+        return new WsmanSession(settings, Prover.of(settings), listener);
     }
 
     @Override
@@ -124,7 +125,7 @@ public final class WsmanSession implements CimSession {
                 Optional.of(CimException.of(Kind.UNAUTHORIZED, what)
                         .remedy(
                                 "expected: an account of the host's domain that may use WinRM; for Kerberos the service HTTP/"
-                                        + settings.endpoint().getHost() + " at the host's own account")
+                                        + settings.endpoint().getHost() + " at the host's own account" + bindingHint())
                         .build());
             case 403 ->
                 Optional.of(CimException.of(Kind.ACCESS_DENIED, what)
@@ -177,5 +178,17 @@ public final class WsmanSession implements CimSession {
     @Override
     public void close() {
         exchanges.close();
+    }
+
+    private String bindingHint() {
+        return settings.authentication() instanceof WsmanAuthentication.Kerberos kerberos
+                        && !(kerberos.ticket() instanceof WsmanAuthentication.Ticket.OfSystem)
+                ? "; if WinRM's CbtHardeningLevel is Strict, only the account of a Windows process can log in"
+                : "";
+    }
+
+    @Override
+    public Optional<X509Certificate> certificate() {
+        return exchanges.certificate();
     }
 }

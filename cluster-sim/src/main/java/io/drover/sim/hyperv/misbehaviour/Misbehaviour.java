@@ -52,8 +52,16 @@ public enum Misbehaviour {
     OTHER_STATE,
     /** VM storage is unreachable. The host loses its definitions, but running guests go on until they are stalled. */
     STORAGE_GONE,
-    /** The caller has no rights on the shares, so it cannot look at their disks. */
+    /** The caller has no rights on the shares, so it can neither look at their disks nor import from them. */
     SHARES_DENIED,
+    /** The host may not act for its caller on other hosts. */
+    DELEGATION_MISSING,
+    /** The firewall drops what arrives for a migration. */
+    MIGRATION_PORT_CLOSED,
+    /** WinRM's CbtHardeningLevel is None: a channel binding is not looked at. Otherwise a wrong one is refused. */
+    BINDING_IGNORED,
+    /** A Kerberos token without a channel binding is refused: at the level Strict, and from Windows perhaps always. */
+    BINDING_REQUIRED,
     /** VM disks return errors that cannot be repaired from inside the VM. */
     CRITICAL_IO,
     /** Virtual switches have failed. */

@@ -15,7 +15,9 @@ public final class CertificateAuthentication implements Authentication {
 
     @Override
     public boolean isGood(HttpExchange exchange) {
-        if (!(exchange instanceof HttpsExchange secure)) {
+        // With TLS 1.3, Windows asks for the certificate after the handshake. Java can neither ask nor answer then.
+        if (!(exchange instanceof HttpsExchange secure)
+                || secure.getSSLSession().getProtocol().equals("TLSv1.3")) {
             return false;
         }
         try {

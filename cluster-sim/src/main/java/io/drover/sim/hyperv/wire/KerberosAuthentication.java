@@ -1,6 +1,9 @@
 package io.drover.sim.hyperv.wire;
 
 import com.sun.net.httpserver.HttpExchange;
+import com.sun.net.httpserver.HttpsExchange;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import java.nio.file.Path;
 import java.security.PrivilegedActionException;
 import java.security.PrivilegedExceptionAction;
@@ -8,6 +11,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import javax.security.auth.Subject;
+import javax.security.auth.kerberos.KeyTab;
 import javax.security.auth.login.AppConfigurationEntry;
 import javax.security.auth.login.AppConfigurationEntry.LoginModuleControlFlag;
 import javax.security.auth.login.Configuration;
@@ -18,18 +22,22 @@ import org.ietf.jgss.GSSCredential;
 import org.ietf.jgss.GSSException;
 import org.ietf.jgss.GSSManager;
 
-/** Negotiate with Kerberos. Accepts tickets for any principal in a keytab. */
+/** Negotiate with Kerberos. Accepts tickets for any principal in a keytab, and checks channel bindings as WinRM does. */
 public final class KerberosAuthentication implements Authentication {
     private static final String SCHEME = "Negotiate";
 
     private final Subject subject;
+    private final KeyTab keys;
+    private final Misbehaviours misbehaviours;
 
     /**
      * Loads the hosts' keys.
      *
      * @throws IllegalArgumentException if the file has none
      */
-    public KerberosAuthentication(Path keytab) {
+    public KerberosAuthentication(Path keytab, Misbehaviours misbehaviours) {
+        this.keys = KeyTab.getUnboundInstance(keytab.toFile());
+        this.misbehaviours = misbehaviours;
         Map<String, String> options = Map.of(
                 "useKeyTab", "true",
                 "keyTab", keytab.toAbsolutePath().toString(),
@@ -63,6 +71,9 @@ public final class KerberosAuthentication implements Authentication {
             byte[] token =
                     Base64.getDecoder().decode(given.substring(SCHEME.length()).strip());
             byte[] answer = Subject.doAs(subject, (PrivilegedExceptionAction<byte[]>) () -> accept(token));
+            if (!isBoundWell(token, (HttpsExchange) exchange)) {
+                return false;
+            }
             if (answer.length > 0) {
                 exchange.getResponseHeaders()
                         .add(
@@ -73,6 +84,18 @@ public final class KerberosAuthentication implements Authentication {
         } catch (PrivilegedActionException | IllegalArgumentException e) {
             return false;
         }
+    }
+
+    private boolean isBoundWell(byte[] token, HttpsExchange exchange) {
+        if (misbehaviours.has(Misbehaviour.BINDING_IGNORED)) {
+            return true;
+        }
+        return switch (ChannelBindings.judge(
+                token, keys, exchange.getSSLSession().getLocalCertificates()[0])) {
+            case RIGHT -> true;
+            case WRONG -> false;
+            case ABSENT -> !misbehaviours.has(Misbehaviour.BINDING_REQUIRED);
+        };
     }
 
     /** Kerberos needs one message each way. */

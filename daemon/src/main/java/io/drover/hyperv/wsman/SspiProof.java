@@ -1,0 +1,170 @@
+package io.drover.hyperv.wsman;
+
+import com.sun.jna.platform.win32.Sspi;
+import com.sun.jna.platform.win32.SspiUtil.ManagedSecBufferDesc;
+import com.sun.jna.ptr.IntByReference;
+import io.drover.hyperv.wsman.CimException.Kind;
+import java.lang.ref.Reference;
+import java.net.http.HttpHeaders;
+import java.security.cert.X509Certificate;
+import java.util.ArrayList;
+import java.util.Base64;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One request's Kerberos token from Windows, for the account of this process. Unlike the JDK's bridge to Windows, it
+ * carries a channel binding and keeps Windows' reason for a failure. Used by one thread at a time.
+ */
+final class SspiProof implements Prover.Proof {
+    /** Not Negotiate, which would choose NTLM for the host's own name. */
+    private static final String PACKAGE = "Kerberos";
+
+    private static final int CHANNEL_BINDINGS = 14;
+    private static final int ISC_REQ_MUTUAL_AUTH = 2;
+    private static final int DONE = 0;
+    private static final int CONTINUE_NEEDED = 0x00090312;
+
+    /** An account in many groups has a large ticket. Windows allows 48,000 bytes by default. */
+    private static final int TOKEN_BYTES_MAX = 65_535;
+
+    private static final Map<Integer, Kind> KINDS = Map.of(
+            0x80090303, Kind.KERBEROS_WRONG_SERVICE, // SEC_E_TARGET_UNKNOWN
+            0x8009030E, Kind.KERBEROS_NO_CREDENTIALS, // SEC_E_NO_CREDENTIALS
+            0x80090311, Kind.KERBEROS_KDC_UNREACHABLE, // SEC_E_NO_AUTHENTICATING_AUTHORITY
+            0x80090322, Kind.KERBEROS_WRONG_SERVICE, // SEC_E_WRONG_PRINCIPAL
+            0x80090324, Kind.KERBEROS_CLOCK_SKEW); // SEC_E_TIME_SKEW
+
+    private final SecurityLibrary library;
+    private final String service;
+    private final boolean isMutual;
+    private final Optional<X509Certificate> certificate;
+    private final Sspi.CredHandle credentials = new Sspi.CredHandle();
+    private final Sspi.CtxtHandle context = new Sspi.CtxtHandle();
+    private String token = "";
+    private boolean isEstablished;
+
+    private SspiProof(
+            SecurityLibrary library, String service, boolean isMutual, Optional<X509Certificate> certificate) {
+        this.library = library;
+        this.service = service;
+        this.isMutual = isMutual;
+        this.certificate = certificate;
+    }
+
+    /**
+     * Asks Windows for a token. Blocks while Windows asks a domain controller.
+     *
+     * @param service such as {@code HTTP/hv1.corp.example}
+     * @param certificate the host's, if it is known yet
+     * @throws CimException if Windows gives none
+     */
+    static SspiProof of(
+            SecurityLibrary library, String service, boolean isMutual, Optional<X509Certificate> certificate) {
+        SspiProof proof = new SspiProof(library, service, isMutual, certificate);
+        int status = library.AcquireCredentialsHandle(
+                null,
+                PACKAGE,
+                Sspi.SECPKG_CRED_OUTBOUND,
+                null,
+                null,
+                null,
+                null,
+                proof.credentials,
+                new Sspi.TimeStamp());
+        if (status != DONE) {
+            throw proof.failure(status);
+        }
+        try {
+            proof.token = Base64.getEncoder().encodeToString(proof.step(Optional.empty()));
+            return proof;
+        } catch (CimException e) {
+            proof.close();
+            throw e;
+        }
+    }
+
+    /** Gives Windows the host's reply, if there is one yet, and returns what is to be sent. */
+    private byte[] step(Optional<byte[]> reply) {
+        List<Sspi.SecBuffer> given = new ArrayList<>();
+        reply.ifPresent(bytes -> given.add(new Sspi.SecBuffer(Sspi.SECBUFFER_TOKEN, bytes)));
+        certificate.map(TlsBinding::of).ifPresent(bytes -> given.add(new Sspi.SecBuffer(CHANNEL_BINDINGS, bytes)));
+        ManagedSecBufferDesc output = new ManagedSecBufferDesc(Sspi.SECBUFFER_TOKEN, TOKEN_BYTES_MAX);
+        int status = library.InitializeSecurityContext(
+                credentials,
+                reply.isPresent() ? context : null,
+                service,
+                isMutual ? ISC_REQ_MUTUAL_AUTH : 0,
+                0,
+                Sspi.SECURITY_NATIVE_DREP,
+                describe(given),
+                0,
+                context,
+                output,
+                new IntByReference(),
+                new Sspi.TimeStamp());
+        // The memory of the buffers would be freed with them.
+        Reference.reachabilityFence(given);
+        if (status != DONE && status != CONTINUE_NEEDED) {
+            throw failure(status);
+        }
+        isEstablished = status == DONE;
+        Sspi.SecBuffer made = output.getBuffer(0);
+        return made.cbBuffer == 0 ? new byte[0] : made.getBytes();
+    }
+
+    private static @Nullable ManagedSecBufferDesc describe(List<Sspi.SecBuffer> buffers) {
+        if (buffers.isEmpty()) {
+            return null;
+        }
+        ManagedSecBufferDesc all = new ManagedSecBufferDesc(buffers.size());
+        for (int i = 0; i < buffers.size(); i++) {
+            Sspi.SecBuffer place = all.getBuffer(i);
+            place.BufferType = buffers.get(i).BufferType;
+            place.cbBuffer = buffers.get(i).cbBuffer;
+            place.pvBuffer = buffers.get(i).pvBuffer;
+        }
+        return all;
+    }
+
+    private CimException failure(int status) {
+        return KerberosFailures.ofWindows(
+                KINDS.getOrDefault(status, Kind.KERBEROS_OTHER), service, String.format(Locale.ROOT, "0x%08X", status));
+    }
+
+    @Override
+    public String authorization() {
+        return "Negotiate " + token;
+    }
+
+    @Override
+    public boolean isOutdated(Optional<X509Certificate> shown) {
+        return !shown.equals(certificate);
+    }
+
+    @Override
+    public void check(int status, HttpHeaders headers) {
+        Optional<byte[]> reply = Prover.token(headers);
+        try {
+            if (reply.isPresent() && !isEstablished) {
+                var unused = step(reply);
+            }
+        } catch (CimException e) {
+            throw status == 401 ? e : e.withOutcomeUnknown();
+        }
+        if (status != 401 && isMutual && !isEstablished) {
+            throw KerberosFailures.unproven(service);
+        }
+    }
+
+    @Override
+    public void close() {
+        if (!context.isNull()) {
+            library.DeleteSecurityContext(context);
+        }
+        library.FreeCredentialsHandle(credentials);
+    }
+}
