@@ -252,7 +252,9 @@ final class AgentReader {
         }
         HypervisorConfig hypervisor = switch (type.get()) {
             case "simulated" -> simulated(section);
-            case "hyperv" -> new HypervReader(section, folder, hostName).read();
+            case "hyperv" ->
+                new HypervReader(section, folder, () -> hostName.get().map(own -> fullName(own, advertisedHost)))
+                        .read();
             case "qemu" -> qemu(section, advertisedHost);
             default -> throw new AssertionError("unhandled type " + type.get());
         };
@@ -323,5 +325,10 @@ final class AgentReader {
                         "memoryReserve",
                         SizeText.format(reserve) + " leaves nothing for VMs",
                         "less than hypervisor.memory, " + SizeText.format(bytes)));
+    }
+
+    /** Windows tells Java its name without the domain, whereas WinRM's certificate may have only the full name. */
+    private static String fullName(String own, String advertised) {
+        return advertised.regionMatches(true, 0, own + ".", 0, own.length() + 1) ? advertised : own;
     }
 }

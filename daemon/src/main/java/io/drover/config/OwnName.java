@@ -53,9 +53,25 @@ public final class OwnName {
         }
     }
 
+    /** Whether a server that is advertised under this name must listen on all addresses. The lookup may be slow. */
+    public static boolean needsAllAddresses(String host) {
+        return isOnLoopback(host) || hasSeveralAddresses(host);
+    }
+
+    /**
+     * Windows resolves its own name to all its addresses, of which other hosts may know any one. The lookup may be slow.
+     */
+    public static boolean hasSeveralAddresses(String host) {
+        return !isLoopback(host)
+                && addressesOf(host).stream()
+                                .filter(each -> !each.contains(":"))
+                                .count()
+                        > 1;
+    }
+
     /** Returns the address to bind so that others can connect through the given host. */
     public static String listeningFor(String host) {
-        return isOnLoopback(host) ? "0.0.0.0" : host;
+        return needsAllAddresses(host) ? "0.0.0.0" : host;
     }
 
     /** Returns the IP address that this text spells, or empty if it is anything else. Does no lookup. */

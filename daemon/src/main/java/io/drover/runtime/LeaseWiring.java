@@ -140,7 +140,9 @@ final class LeaseWiring {
                 InstantSource.system());
         boolean listensEverywhere = AgentConfig.WILDCARDS.contains(
                 OwnName.listeningFor(config.grpc().host()));
-        Set<String> main = OwnName.addressesOf(config.advertisedGrpc().host());
+        // The others may know only one of several addresses by the name, so each of those is offered.
+        String name = config.advertisedGrpc().host();
+        Set<String> main = OwnName.hasSeveralAddresses(name) ? Set.of() : OwnName.addressesOf(name);
         for (String host : config.leaseAddresses().orElseGet(networks::addresses)) {
             HostPort address = new HostPort(host, config.grpc().port());
             if (main.contains(host)) {

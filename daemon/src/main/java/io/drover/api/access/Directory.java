@@ -11,6 +11,7 @@ import io.drover.tls.ServerTrust;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -18,7 +19,6 @@ import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import javax.naming.AuthenticationException;
 import javax.naming.Context;
 import javax.naming.NamingException;
@@ -54,6 +54,7 @@ public final class Directory {
 
     private final Domain domain;
     private final Supplier<List<String>> controllers;
+    private volatile String lastAsked = "";
 
     /** Takes the supplier of the controllers' host names, which is asked if the configuration names none. */
     public Directory(Domain domain, Supplier<List<String>> controllers) {
@@ -80,6 +81,7 @@ public final class Directory {
         for (HostPort server : servers()) {
             try {
                 DirContext directory = bind(server, principal, password);
+                lastAsked = server.host();
                 try {
                     return person(directory, principal, account);
                 } finally {
@@ -105,11 +107,18 @@ public final class Directory {
                 "get a link from 'drover page' on a host"));
     }
 
+    /** Any controller may be at a site that cannot be reached. So the one that answered last comes first. */
     private List<HostPort> servers() {
-        Stream<HostPort> all = domain.servers().isEmpty()
-                ? controllers.get().stream().map(host -> new HostPort(host, Domain.LDAPS_PORT))
-                : domain.servers().stream();
-        return all.limit(SERVERS_MAX).toList();
+        if (!domain.servers().isEmpty()) {
+            return domain.servers().stream().limit(SERVERS_MAX).toList();
+        }
+        List<String> names = new ArrayList<>(controllers.get());
+        Collections.shuffle(names);
+        return names.stream()
+                .sorted(Comparator.comparing(name -> !name.equals(lastAsked)))
+                .limit(SERVERS_MAX)
+                .map(host -> new HostPort(host, Domain.LDAPS_PORT))
+                .toList();
     }
 
     private DirContext bind(HostPort server, String principal, String password) throws NamingException, IOException {

@@ -51,7 +51,7 @@ final class ServerFiles {
 
     /** Writes the files and returns the main configuration file. */
     Path write(EmbeddedServer server) throws IOException {
-        Properties settings = ServerProperties.settings(server, directory, isOnLoopback(server));
+        Properties settings = ServerProperties.settings(server, directory, needsAllAddresses(server));
         Properties servers = ServerProperties.servers(server);
         Files.createDirectories(directory);
         Optional<String> kept = load(given).equals(servers) ? keptServers() : Optional.empty();
@@ -172,9 +172,9 @@ final class ServerFiles {
         }
     }
 
-    private static boolean isOnLoopback(EmbeddedServer server) {
+    private static boolean needsAllAddresses(EmbeddedServer server) {
         ServerAddress own = server.servers().get(server.id());
-        return own != null && OwnName.isOnLoopback(own.host());
+        return own != null && OwnName.needsAllAddresses(own.host());
     }
 
     /**
