@@ -5,7 +5,7 @@ import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
@@ -20,11 +20,9 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.model.GuestReport;
 import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
@@ -34,7 +32,6 @@ import io.drover.model.StorageMove;
 import io.drover.model.Tie;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import io.drover.model.text.DurationText;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
@@ -105,27 +102,12 @@ public final class StatusResponses {
         operations(view).stream().map(new OperationResponses(view)::of).forEach(answer::addOperations);
         FaultMessages.setProblems(answer, diagnosis.problems());
         FaultMessages.setNews(answer, diagnosis.news());
-        leaseAdvice(view.settings().lease()).ifPresent(answer::addAdvice);
-        // Planned work may use the spare room. That is worth knowing, and no reason to call anybody.
-        if (view.nodes().values().stream().anyMatch(node -> node.record().mode() != NodeMode.ACTIVE)) {
-            SpareRoom.shortage(view)
-                    .ifPresent(
-                            why -> answer.addAdvice("the spare room is in use while a host is out of service: " + why));
-        }
+        answer.addAllAdvice(Advice.of(view));
         answer.setHealth(
                 diagnosis.problems().isEmpty()
                         ? ClusterHealth.CLUSTER_HEALTH_HEALTHY
                         : ClusterHealth.CLUSTER_HEALTH_DEGRADED);
         return answer;
-    }
-
-    private static Optional<String> leaseAdvice(LeaseTerms lease) {
-        Duration usual = LeaseTerms.DEFAULTS.blip();
-        return lease.blip().compareTo(usual) >= 0
-                ? Optional.empty()
-                : Optional.of("an outage of more than " + DurationText.format(lease.blip())
-                        + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
-                        + DurationText.format(usual));
     }
 
     private static io.drover.proto.v1.Outlook toProto(Validation.Outlook outlook) {

@@ -14,7 +14,6 @@ import java.util.List;
  * @param failures how many of the last {@code window} checks must be worse before the verdict worsens
  * @param window how many recent checks count; at least {@code failures}
  * @param holdOff how long every check must be better before the verdict improves
- * @param acts whether it may be worse than a warning, and so move VMs
  */
 public record ProbeConfig(
         String name,
@@ -24,7 +23,14 @@ public record ProbeConfig(
         int failures,
         int window,
         Duration holdOff,
-        boolean acts) {
+        Mode mode) {
+    /** Whether a probe may be worse than a warning, and so move VMs. */
+    public enum Mode {
+        ACT,
+        REPORT,
+        /** As the cluster's setting {@code health.emptyOnFault} says. */
+        AS_CLUSTER
+    }
 
     /** What a probe checks. */
     public sealed interface Check {

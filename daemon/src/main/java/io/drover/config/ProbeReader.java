@@ -1,6 +1,7 @@
 package io.drover.config;
 
 import io.drover.config.ProbeConfig.Check;
+import io.drover.config.ProbeConfig.Mode;
 import io.drover.model.HostAspect;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.DurationText;
@@ -171,43 +172,44 @@ final class ProbeReader {
     }
 
     /** How often a probe checks, how quickly its verdict changes, and whether that moves VMs. */
-    private record Rhythm(
-            Duration interval, Duration timeout, int failures, int window, Duration holdOff, boolean acts) {
-        static final Rhythm USUAL = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, true);
-        static final Rhythm REPORTING = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, false);
+    private record Rhythm(Duration interval, Duration timeout, int failures, int window, Duration holdOff, Mode mode) {
+        static final Rhythm USUAL = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, Mode.ACT);
+        static final Rhythm REPORTING = every(DEFAULT_INTERVAL, DEFAULT_TIMEOUT, Mode.REPORT);
 
-        static Rhythm every(Duration interval, Duration timeout, boolean acts) {
-            return new Rhythm(interval, timeout, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF, acts);
+        static Rhythm every(Duration interval, Duration timeout, Mode mode) {
+            return new Rhythm(interval, timeout, DEFAULT_FAILURES, DEFAULT_WINDOW, DEFAULT_HOLD_OFF, mode);
         }
 
         /** For a check that reads a record, which a second look would only repeat. */
-        static Rhythm once(Duration interval, Duration timeout) {
-            return new Rhythm(interval, timeout, 1, 1, Duration.ZERO, false);
+        static Rhythm once(Duration interval, Duration timeout, Mode mode) {
+            return new Rhythm(interval, timeout, 1, 1, Duration.ZERO, mode);
         }
 
         static Rhythm like(ProbeConfig probe) {
             return new Rhythm(
-                    probe.interval(), probe.timeout(), probe.failures(), probe.window(), probe.holdOff(), probe.acts());
+                    probe.interval(), probe.timeout(), probe.failures(), probe.window(), probe.holdOff(), probe.mode());
         }
 
         ProbeConfig of(String name, Check check) {
-            return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, acts);
+            return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, mode);
         }
     }
 
-    /** A signal that no real host has confirmed only reports. */
     private Rhythm rhythm(Check check) {
         if (!(check instanceof Check.Host host)) {
             return Rhythm.USUAL;
         }
         return switch (host.aspect()) {
-            case SETTINGS -> Rhythm.once(SETTINGS_INTERVAL, SETTINGS_TIMEOUT);
+            case SETTINGS -> Rhythm.once(SETTINGS_INTERVAL, SETTINGS_TIMEOUT, Mode.REPORT);
             case SWITCHES ->
                 hypervisor instanceof HypervisorConfig.Qemu
-                        ? Rhythm.every(BRIDGES_INTERVAL, BRIDGES_INTERVAL, true)
-                        : Rhythm.every(SWITCHES_INTERVAL, SWITCHES_TIMEOUT, true);
+                        ? Rhythm.every(BRIDGES_INTERVAL, BRIDGES_INTERVAL, Mode.ACT)
+                        : Rhythm.every(SWITCHES_INTERVAL, SWITCHES_TIMEOUT, Mode.ACT);
             case GUESTS, PRESSURE -> Rhythm.REPORTING;
-            case HARDWARE, DISKS, REDFISH -> Rhythm.once(RECORDS_INTERVAL, RECORDS_INTERVAL);
+            case DISKS -> Rhythm.once(RECORDS_INTERVAL, RECORDS_INTERVAL, Mode.REPORT);
+            case HARDWARE -> Rhythm.once(RECORDS_INTERVAL, RECORDS_INTERVAL, Mode.AS_CLUSTER);
+            // Controllers miss a request now and then, and restart by themselves.
+            case REDFISH -> new Rhythm(RECORDS_INTERVAL, RECORDS_INTERVAL, 2, 2, Duration.ZERO, Mode.AS_CLUSTER);
         };
     }
 
@@ -217,7 +219,10 @@ final class ProbeReader {
         Check check = changed.map(ProbeConfig::check).orElseGet(() -> check(section));
         Rhythm usual = changed.map(Rhythm::like).orElseGet(() -> rhythm(check));
         Optional<Boolean> mayBeCritical = section.optional("worst", WORST).map("critical"::equals);
-        boolean acts = mode.map("act"::equals).or(() -> mayBeCritical).orElse(usual.acts());
+        Mode chosen = mode.map("act"::equals)
+                .or(() -> mayBeCritical)
+                .map(acts -> acts ? Mode.ACT : Mode.REPORT)
+                .orElse(usual.mode());
         Duration interval = section.optional("interval", INTERVAL, usual.interval());
         Duration timeout = timeout(section, interval, usual.timeout());
         int window = section.optional("window", ValueKind.integer(1, WINDOW_MAX), defaultWindow(section, usual));
@@ -228,7 +233,7 @@ final class ProbeReader {
         }
         Duration holdOff = section.optional("holdOff", HOLD_OFF, usual.holdOff());
         section.finish();
-        return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, acts);
+        return new ProbeConfig(name, check, interval, timeout, failures, window, holdOff, chosen);
     }
 
     /** A probe that sets only {@code failures} gets a window at least that large. */

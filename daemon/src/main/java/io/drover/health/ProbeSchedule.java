@@ -4,6 +4,7 @@ import io.drover.config.ProbeConfig;
 import io.drover.engine.agent.ProbeVerdict;
 import io.drover.health.Check.Observation;
 import io.drover.model.HealthLevel;
+import io.drover.model.HostAspect;
 import io.drover.model.ProbeStatus;
 import io.drover.model.text.DurationText;
 import java.time.Duration;
@@ -13,6 +14,7 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,17 +25,24 @@ import org.slf4j.LoggerFactory;
 final class ProbeSchedule {
     private static final Logger LOG = LoggerFactory.getLogger(ProbeSchedule.class);
 
+    /** Settings are checked seldom, and a warning should not outlast its cause by as much. */
+    private static final Duration AFTER_A_WARNING = Duration.ofSeconds(15);
+
     private final ProbeConfig config;
     private final Check check;
     private final ScheduledExecutorService timer;
     private final Executor workers;
     private final InstantSource clock;
     private final VerdictListener listener;
+    private final BooleanSupplier emptiesOnFault;
 
     private volatile ProbeVerdict verdict;
 
     /** The check that has not returned yet. */
     private Optional<Run> running = Optional.empty();
+
+    /** When a check between the regular ones is due, on the monotonic clock. */
+    private Optional<Long> addedAt = Optional.empty();
 
     ProbeSchedule(
             ProbeConfig config,
@@ -41,7 +50,9 @@ final class ProbeSchedule {
             ScheduledExecutorService timer,
             Executor workers,
             InstantSource clock,
-            VerdictListener listener) {
+            VerdictListener listener,
+            BooleanSupplier emptiesOnFault) {
+        this.emptiesOnFault = emptiesOnFault;
         this.config = config;
         this.check = check;
         this.timer = timer;
@@ -52,14 +63,19 @@ final class ProbeSchedule {
         this.verdict = ProbeVerdict.unchecked(config.name(), rule, clock.instant());
     }
 
+    /** Returns the verdict as its mode lets it count. */
     ProbeStatus status() {
+        boolean acts = config.mode() == ProbeConfig.Mode.ACT
+                || (config.mode() == ProbeConfig.Mode.AS_CLUSTER && emptiesOnFault.getAsBoolean());
+        return acts ? found() : found().atMostWarning();
+    }
+
+    private ProbeStatus found() {
         ProbeStatus found = verdict.status();
         boolean isLasting = found.level().compareTo(HealthLevel.CRITICAL) >= 0
                 && config.check() instanceof ProbeConfig.Check.Host host
                 && host.aspect().isOfHardware();
-        ProbeStatus status =
-                isLasting ? new ProbeStatus(found.name(), found.level(), found.evidence(), found.since(), true) : found;
-        return config.acts() ? status : status.atMostWarning();
+        return isLasting ? new ProbeStatus(found.name(), found.level(), found.evidence(), found.since(), true) : found;
     }
 
     /** Starts a check, unless the previous one is still hung, which counts as another failed check. */
@@ -67,6 +83,31 @@ final class ProbeSchedule {
         // Schedule each run from the previous one. After a process pause this runs one check, rather than a burst of
         // missed ones that would instantly fill the verdict's window.
         schedule(this::begin, config.interval());
+        check();
+    }
+
+    /** Adds a check of the host's settings after this delay, unless one is planned for sooner. Others ignore it. */
+    void checkSettingsIn(Duration delay) {
+        long dueAt = System.nanoTime() + delay.toNanos();
+        if (config.check().equals(new ProbeConfig.Check.Host(HostAspect.SETTINGS))
+                && addedAt.filter(at -> at - dueAt <= 0).isEmpty()) {
+            addedAt = Optional.of(dueAt);
+            schedule(() -> checkIfAdded(dueAt), delay);
+        }
+    }
+
+    private void checkIfAdded(long dueAt) {
+        if (addedAt.equals(Optional.of(dueAt))) {
+            addedAt = Optional.empty();
+            if (running.isEmpty()) {
+                check();
+            } else {
+                checkSettingsIn(Duration.ofSeconds(1));
+            }
+        }
+    }
+
+    private void check() {
         if (running.isPresent()) {
             if (running.get().isGivenUp()) {
                 observe(new Observation(
@@ -98,6 +139,9 @@ final class ProbeSchedule {
         running = Optional.empty();
         if (!run.isGivenUp()) {
             observe(observation);
+        }
+        if (observation.level() != HealthLevel.HEALTHY) {
+            checkSettingsIn(AFTER_A_WARNING);
         }
     }
 

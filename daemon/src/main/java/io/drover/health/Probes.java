@@ -1,8 +1,10 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
+import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.concurrent.LinkedBlockingQueue;
@@ -28,6 +30,7 @@ public final class Probes implements AutoCloseable {
     private final ScheduledThreadPoolExecutor timer;
     private final ThreadPoolExecutor workers;
     private final List<ProbeSchedule> schedules;
+    private volatile boolean emptiesOnFault;
 
     /**
      * Creates the probes. Checks begin with {@link #start}.
@@ -62,13 +65,29 @@ public final class Probes implements AutoCloseable {
         workers.allowCoreThreadTimeOut(true);
         schedules = configs.stream()
                 .map(config -> new ProbeSchedule(
-                        config, check(config, node, hypervisor, host, memory), timer, workers, clock, listener))
+                        config,
+                        check(config, node, hypervisor, host, memory),
+                        timer,
+                        workers,
+                        clock,
+                        listener,
+                        () -> emptiesOnFault))
                 .toList();
     }
 
     /** Starts each probe's first check immediately. Call once. */
     public void start() {
         schedules.forEach(schedule -> timer.execute(schedule::begin));
+    }
+
+    /** Has the host's settings checked at once, because Hyper-V must not start a newly protected VM by itself. */
+    public void protectedGuestsChanged() {
+        schedules.forEach(schedule -> timer.execute(() -> schedule.checkSettingsIn(Duration.ZERO)));
+    }
+
+    /** Sets the mode of the probes that follow the cluster. They only report until this is called. */
+    public void follow(HealthPolicy policy) {
+        emptiesOnFault = policy.emptyOnFault();
     }
 
     /** Returns each probe's current verdict, in configuration order. Never blocks. */

@@ -65,8 +65,9 @@ public record ClusterSettings(
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
     /**
-     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost, MaximumVirtualMachineMigrations);
-     * the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
+     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED} and {@link
+     * HealthPolicy#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost,
+     * MaximumVirtualMachineMigrations); the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
      */
     public static final ClusterSettings UNSTORED = SETTINGS.defaults(
             LeaseTerms.UNSTORED,
@@ -76,11 +77,14 @@ public record ClusterSettings(
             FeatureLevel.FIRST,
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
-            HealthPolicy.DEFAULTS,
+            HealthPolicy.UNSTORED,
             Optional.empty());
 
     /** The settings of a new cluster. */
-    public static final ClusterSettings DEFAULTS = UNSTORED.withLease(LeaseTerms.DEFAULTS);
+    public static final ClusterSettings DEFAULTS = ClusterSettingsBuilder.builder(UNSTORED)
+            .lease(LeaseTerms.DEFAULTS)
+            .health(HealthPolicy.DEFAULTS)
+            .build();
 
     public ClusterSettings {
         rules = List.copyOf(rules);

@@ -15,6 +15,11 @@ import java.util.stream.Collectors;
  * up to release 0.3.0 would then no longer know the kind of that problem. Pure.
  */
 public final class FaultCatalog {
+    /** Advice, which the commands also give before a cluster of two is relied on. */
+    public static final String NO_WITNESS = "two hosts cannot tell a dead host from a broken cable: if one fails, the"
+            + " other may pause its own protected VMs and start none. Add a witness on any third machine:"
+            + " drover node token NAME";
+
     static final String CHECK_STORAGE = "check the file server, and the hosts' way to it";
     static final String GRANT_ACCESS = "give the agents' account full control of the share and of its folders";
 

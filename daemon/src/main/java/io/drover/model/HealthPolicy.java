@@ -2,6 +2,7 @@ package io.drover.model;
 
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 
 /** What the cluster does about hosts and storage that are failing. */
 public record HealthPolicy(
@@ -31,11 +32,20 @@ public record HealthPolicy(
         @Setting(
                 byDefault = "15m",
                 help = "how long a host's processors must be overloaded before a balance relieves it")
-        Duration overloadAfter) {
+        Duration overloadAfter,
+
+        @Setting(
+                byDefault = "true",
+                help =
+                        "whether the VMs of a host with an uncorrected or fatal hardware error migrate away; false in clusters from before 0.4.0")
+        boolean emptyOnFault) {
 
     public static final SettingTable<HealthPolicy> SETTINGS = new SettingTable<>(HealthPolicy.class, "health.");
 
     public static final HealthPolicy DEFAULTS = SETTINGS.defaults();
+
+    /** What holds where nothing is stored. An upgrade must not begin to move VMs. */
+    public static final HealthPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("health.emptyOnFault", false));
 
     /** Returns whether one of these waits is over. A wait of zero never is. */
     public static boolean isOver(Duration wait, Instant since, Instant now) {

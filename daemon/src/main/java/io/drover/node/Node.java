@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +75,7 @@ public final class Node {
     private final Reporting reporting;
     private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
+    private Consumer<ClusterSettings> settingsListener = settings -> {};
     private @Nullable GuestKeeper keeper;
     private volatile @Nullable HostFacts facts;
 
@@ -159,6 +161,11 @@ public final class Node {
         reporting.ensembleSizeIs(size);
     }
 
+    /** Has the cluster's settings told when they are read and when they change. Call it before {@link #start}. */
+    public void tellSettingsTo(Consumer<ClusterSettings> listener) {
+        settingsListener = listener;
+    }
+
     public CoordinatorSeat seat() {
         return seat;
     }
@@ -239,6 +246,7 @@ public final class Node {
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
             reporting.levelIs(settings.featureLevel());
+            settingsListener.accept(settings);
         });
         joinOnceHypervisorAnswers(true);
     }

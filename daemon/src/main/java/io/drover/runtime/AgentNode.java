@@ -24,6 +24,7 @@ import io.drover.model.ProtectedGuests;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.StoragePlan;
+import io.drover.model.VmId;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.Identity;
@@ -44,10 +45,12 @@ import io.drover.transport.MigrationServer;
 import io.drover.transport.MovePlace;
 import io.drover.transport.TargetInquiries;
 import io.grpc.BindableService;
+import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
@@ -58,6 +61,8 @@ import java.util.stream.Stream;
 
 /** Wires this process's node to its ports and to the services that expose it. Thread-safe. */
 final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Receiver, MovePlace.Knowledge {
+    private static final Duration LIST_LOOK = Duration.ofSeconds(3);
+
     private final AgentConfig config;
     private final EventLoop loop;
     private final Hypervisor hypervisor;
@@ -66,11 +71,14 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     private final Workers urgent = new Workers("drover-urgent", Workers.URGENT_THREADS);
     private final Workers checks = new Workers("drover-check", Workers.URGENT_THREADS);
     private final Probes probes;
+    private final Supplier<Set<VmId>> listed;
+    private final Optional<RedfishDevice> controller;
     private final ReportLink reports;
     private final BindableService migrations;
     private final Node node;
     private volatile Coordination.Connection connection = Coordination.Connection.LOST;
     private volatile boolean othersStay;
+    private Set<VmId> lastListed = Set.of();
 
     AgentNode(
             AgentConfig config,
@@ -94,21 +102,19 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         this.hypervisor = hypervisor;
         this.reasons = reasons;
         this.reports = new ReportLink(channels::to);
-        Optional<RedfishDevice> controller =
-                config.fencing().controllerOf(config.node()).map(RedfishDevice::new);
+        this.controller = config.fencing().controllerOf(config.node()).map(RedfishDevice::new);
+        this.listed = () -> lease.disk()
+                .protectedGuests()
+                .orElse(ProtectedGuests.NONE)
+                .entries()
+                .keySet();
         this.probes = new Probes(
                 config.probes(),
                 config.node(),
                 () -> hypervisor.guests(),
                 aspect -> aspect == HostAspect.REDFISH
                         ? controller.orElseThrow().health()
-                        : hypervisor.inspect(
-                                aspect,
-                                lease.disk()
-                                        .protectedGuests()
-                                        .orElse(ProtectedGuests.NONE)
-                                        .entries()
-                                        .keySet()),
+                        : hypervisor.inspect(aspect, listed.get()),
                 new HostMemory(),
                 clock,
                 (before, after) -> probeChanged(after));
@@ -133,6 +139,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 view -> Coordinator.decide(view, config.initialSettings()),
                 statuses,
                 ending);
+        node.tellSettingsTo(settings -> probes.follow(settings.health()));
         this.migrations = new MigrationServer(node.moves(), place, targets);
         metrics.probesFrom(statuses);
         coordination.onConnection(now -> {
@@ -171,6 +178,15 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     void start() {
         probes.start();
         loop.execute(node::start);
+        loop.every(LIST_LOOK, this::lookAtList);
+    }
+
+    private void lookAtList() {
+        Set<VmId> now = listed.get();
+        if (!lastListed.containsAll(now)) {
+            probes.protectedGuestsChanged();
+        }
+        lastListed = now;
     }
 
     private void probeChanged(ProbeStatus now) {
@@ -248,6 +264,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         } catch (ExecutionException | TimeoutException e) {
             reasons.detail(() -> "the node did not leave cleanly: " + e);
         }
+        controller.ifPresent(RedfishDevice::close);
         reports.close();
         urgent.close();
         checks.close();

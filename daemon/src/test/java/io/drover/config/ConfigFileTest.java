@@ -7,6 +7,7 @@ import io.drover.config.ZooKeeperConfig.EmbeddedServer;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.model.ClusterSettings;
 import io.drover.model.HostAspect;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import java.io.IOException;
 import java.net.URI;
@@ -62,7 +63,7 @@ class ConfigFileTest {
                                         3,
                                         4,
                                         Duration.ofSeconds(30),
-                                        true),
+                                        ProbeConfig.Mode.ACT),
                                 records("hardware", HostAspect.HARDWARE),
                                 records("disks", HostAspect.DISKS),
                                 new ProbeConfig(
@@ -73,7 +74,7 @@ class ConfigFileTest {
                                         3,
                                         4,
                                         Duration.ofSeconds(30),
-                                        false)),
+                                        ProbeConfig.Mode.REPORT)),
                         new FencingConfig(Duration.ofSeconds(30), new TreeMap<>()),
                         Optional.empty(),
                         Optional.empty(),
@@ -163,7 +164,7 @@ class ConfigFileTest {
                                         1,
                                         5,
                                         Duration.ofMinutes(1),
-                                        true),
+                                        ProbeConfig.Mode.ACT),
                                 probe("data", new Check.Disk(path("/data"), 0.2, 0.025)),
                                 probe("memory", new Check.FreeMemory(0.06, 0.03)),
                                 probe("hv", new Check.HypervisorAnswers())),
@@ -294,18 +295,33 @@ class ConfigFileTest {
 
     private static ProbeConfig probe(String name, Check check) {
         return new ProbeConfig(
-                name, check, Duration.ofSeconds(10), Duration.ofSeconds(5), 3, 4, Duration.ofSeconds(30), true);
+                name,
+                check,
+                Duration.ofSeconds(10),
+                Duration.ofSeconds(5),
+                3,
+                4,
+                Duration.ofSeconds(30),
+                ProbeConfig.Mode.ACT);
     }
 
     private static ProbeConfig records(String name, HostAspect aspect) {
         return new ProbeConfig(
-                name, new Check.Host(aspect), Duration.ofMinutes(2), Duration.ofMinutes(2), 1, 1, Duration.ZERO, false);
+                name,
+                new Check.Host(aspect),
+                Duration.ofMinutes(2),
+                Duration.ofMinutes(2),
+                1,
+                1,
+                Duration.ZERO,
+                aspect == HostAspect.HARDWARE ? ProbeConfig.Mode.AS_CLUSTER : ProbeConfig.Mode.REPORT);
     }
 
     @Test
     void aNewClusterStartsWithTheInitialSettings() throws IOException {
         assertThat(read(MINIMAL + "initialSettings: {lease.blip: 1.25s}\n").initialSettings())
-                .isEqualTo(ClusterSettings.UNSTORED);
+                .isEqualTo(
+                        ClusterSettings.DEFAULTS.withLease(LeaseTerms.UNSTORED).leaseKnown());
     }
 
     @Test

@@ -70,7 +70,7 @@ class HypervConfigTest {
                         "disks",
                         "folder-1");
         assertThat(config.probes())
-                .filteredOn(ProbeConfig::acts)
+                .filteredOn(probe -> probe.mode() == ProbeConfig.Mode.ACT)
                 .extracting(ProbeConfig::name)
                 .containsExactly("hypervisor", "memory", "disk", "switches");
         assertThat(config.probes().get(3))
@@ -82,7 +82,7 @@ class HypervConfigTest {
                         1,
                         1,
                         Duration.ZERO,
-                        false));
+                        ProbeConfig.Mode.REPORT));
         assertThat(config.probes().get(4).check()).isEqualTo(new Check.Host(HostAspect.SWITCHES));
         assertThat(config.probes().get(8).check()).isEqualTo(new Check.Disk(own, 0.10, 0.05));
     }
@@ -102,7 +102,7 @@ class HypervConfigTest {
                         3,
                         4,
                         Duration.ofSeconds(30),
-                        false));
+                        ProbeConfig.Mode.REPORT));
         assertThat(config.probes().get(3).interval()).isEqualTo(Duration.ofMinutes(1));
         assertThat(config.probes().get(3).window()).isEqualTo(1);
     }
@@ -115,7 +115,7 @@ class HypervConfigTest {
 
         assertThat(config.probes()).extracting(ProbeConfig::name).doesNotContain("disks");
         assertThat(config.probes())
-                .filteredOn(ProbeConfig::acts)
+                .filteredOn(probe -> probe.mode() == ProbeConfig.Mode.ACT)
                 .extracting(ProbeConfig::name)
                 .containsExactly("hypervisor", "disk", "switches", "hardware");
     }

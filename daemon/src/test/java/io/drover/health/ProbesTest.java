@@ -7,6 +7,7 @@ import io.drover.config.ProbeConfig;
 import io.drover.config.ProbeConfig.Check;
 import io.drover.health.MemorySource.Memory;
 import io.drover.model.HealthLevel;
+import io.drover.model.HealthPolicy;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.model.NodeId;
@@ -227,8 +228,8 @@ class ProbesTest {
         Path pid = folder.resolve("hang.pid");
         Check command = new Check.Command(ProbeProgram.command("hang", pid.toString()));
         Duration longEnoughToStart = Duration.ofSeconds(5);
-        ProbeConfig probe =
-                new ProbeConfig("raid", command, Duration.ofHours(1), longEnoughToStart, 1, 1, Duration.ZERO, true);
+        ProbeConfig probe = new ProbeConfig(
+                "raid", command, Duration.ofHours(1), longEnoughToStart, 1, 1, Duration.ZERO, ProbeConfig.Mode.ACT);
         try (Probes probes = probes(() -> {}, probe)) {
             probes.start();
             await().atMost(TIMEOUT).until(() -> status(probes, "raid").level() == HealthLevel.CRITICAL);
@@ -269,11 +270,11 @@ class ProbesTest {
     }
 
     private static ProbeConfig probe(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, true);
+        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, ProbeConfig.Mode.ACT);
     }
 
     private static ProbeConfig impatient(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, INTERVAL, 1, 1, Duration.ZERO, true);
+        return new ProbeConfig(name, check, INTERVAL, INTERVAL, 1, 1, Duration.ZERO, ProbeConfig.Mode.ACT);
     }
 
     private static ProbeStatus status(Probes probes, String name) {
@@ -284,6 +285,40 @@ class ProbesTest {
     }
 
     private static ProbeConfig reporting(String name, Check check) {
-        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, false);
+        return new ProbeConfig(name, check, INTERVAL, TIMEOUT, 1, 1, Duration.ZERO, ProbeConfig.Mode.REPORT);
+    }
+
+    @Test
+    void settingsAreCheckedAgainAsSoonAsAVmIsProtected() {
+        AtomicInteger checks = new AtomicInteger();
+        host.set(aspect -> List.of(new HostFinding(HealthLevel.HEALTHY, "check " + checks.incrementAndGet())));
+        try (Probes probes = probes(() -> {}, seldom(HostAspect.SETTINGS, ProbeConfig.Mode.REPORT))) {
+            probes.start();
+            await().atMost(TIMEOUT).until(() -> checks.get() == 1);
+
+            probes.protectedGuestsChanged();
+
+            await().atMost(Duration.ofSeconds(30)).until(() -> checks.get() == 2);
+        }
+    }
+
+    @Test
+    void aHardwareFaultMovesVmsOnlyWhereTheClusterSaysSo() {
+        host.set(aspect -> List.of(new HostFinding(HealthLevel.CRITICAL, "fatal")));
+        try (Probes probes = probes(() -> {}, seldom(HostAspect.HARDWARE, ProbeConfig.Mode.AS_CLUSTER))) {
+            probes.follow(HealthPolicy.UNSTORED);
+            probes.start();
+            await().atMost(TIMEOUT).until(() -> probes.statuses().get(0).isLasting());
+            assertThat(probes.statuses().get(0).level()).isEqualTo(HealthLevel.WARNING);
+
+            probes.follow(HealthPolicy.DEFAULTS);
+
+            assertThat(probes.statuses().get(0).level()).isEqualTo(HealthLevel.CRITICAL);
+        }
+    }
+
+    private static ProbeConfig seldom(HostAspect aspect, ProbeConfig.Mode mode) {
+        Duration hour = Duration.ofHours(1);
+        return new ProbeConfig("host", new ProbeConfig.Check.Host(aspect), hour, hour, 1, 1, Duration.ZERO, mode);
     }
 }

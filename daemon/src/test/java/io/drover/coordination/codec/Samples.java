@@ -217,7 +217,7 @@ final class Samples {
     static ClusterSettings settings() {
         return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .health(new HealthPolicy(
-                        3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1)))
+                        3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1), true))
                 .migrationsPerNode(3)
                 .migrationsPerCluster(9)
                 .attemptsPerStep(4)

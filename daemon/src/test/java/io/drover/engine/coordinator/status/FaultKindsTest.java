@@ -306,11 +306,11 @@ class FaultKindsTest extends AffinityRulesFixture {
     }
 
     @Test
-    void aShortLeaseIsAdvisedAgainstButNoProblem() {
+    void settingsOfAnEarlierReleaseAreAdvisedAgainstButNoProblem() {
         assertThat(StatusResponses.of(cluster.view(), key -> Optional.empty()).getAdviceList())
-                .singleElement()
-                .asString()
-                .contains("more than 1s250ms", "lease.blip=10s");
+                .satisfiesExactly(
+                        lease -> assertThat(lease).contains("more than 1s250ms", "lease.blip=10s"),
+                        faults -> assertThat(faults).contains("fatal hardware error", "health.emptyOnFault=true"));
         assertThat(faults()).isEmpty();
     }
 }

@@ -1,0 +1,54 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.FaultCatalog;
+import io.drover.model.LeaseTerms;
+import io.drover.model.NodeMode;
+import io.drover.model.text.DurationText;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Finds what could be better, although nothing is wrong now. Pure. */
+public final class Advice {
+    private Advice() {}
+
+    public static List<String> of(ClusterView view) {
+        return Stream.of(onWitness(view), onLease(view.settings().lease()), onFaults(view), onSpareRoom(view))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    private static Optional<String> onWitness(ClusterView view) {
+        boolean areTwoHosts = view.nodes().size() == 2
+                && view.nodes().values().stream()
+                        .noneMatch(node -> node.record().witness());
+        return areTwoHosts ? Optional.of(FaultCatalog.NO_WITNESS) : Optional.empty();
+    }
+
+    private static Optional<String> onLease(LeaseTerms lease) {
+        Duration usual = LeaseTerms.DEFAULTS.blip();
+        return lease.blip().compareTo(usual) >= 0
+                ? Optional.empty()
+                : Optional.of("an outage of more than " + DurationText.format(lease.blip())
+                        + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
+                        + DurationText.format(usual));
+    }
+
+    private static Optional<String> onFaults(ClusterView view) {
+        return view.settings().health().emptyOnFault()
+                ? Optional.empty()
+                : Optional.of("VMs stay on a host with a fatal hardware error; to have them migrate away:"
+                        + " drover config set health.emptyOnFault=true");
+    }
+
+    /** Planned work may use the spare room. That is worth knowing, and no reason to call anybody. */
+    private static Optional<String> onSpareRoom(ClusterView view) {
+        return view.nodes().values().stream().allMatch(node -> node.record().mode() == NodeMode.ACTIVE)
+                ? Optional.empty()
+                : SpareRoom.shortage(view)
+                        .map(why -> "the spare room is in use while a host is out of service: " + why);
+    }
+}
