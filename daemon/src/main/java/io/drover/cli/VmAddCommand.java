@@ -8,19 +8,25 @@ import io.drover.cli.output.VmDetails;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
+import io.drover.model.FaultCatalog;
 import io.drover.model.FeatureLevel;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MachineSpec;
+import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VmState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -96,7 +102,39 @@ final class VmAddCommand extends WriteCommand {
             AddVmRequest request = withMachine(entry.request(), client);
             meant.stream().distinct().forEach(name -> requests.add(VmBatch.named(request, name)));
         }
-        return requests;
+        return leavingOff(requests, client);
+    }
+
+    /** The cluster starts a VM whose memory is given. A file's memory must not start one that is off on its host. */
+    private List<AddVmRequest> leavingOff(List<AddVmRequest> requests, ClusterClient client) {
+        Predicate<AddVmRequest> isOpen = request ->
+                request.getSpec().getMemory() > 0 && request.getDesired() == DesiredState.DESIRED_STATE_UNSPECIFIED;
+        if (requests.stream().noneMatch(isOpen)) {
+            return requests;
+        }
+        // A QEMU host has only what it ran last, which is no wish that the VM stays off.
+        List<DiscoveredVm> registered = VmDiscoverCommand.discover(program(), client, "").getVmsList().stream()
+                .filter(vm -> !vm.getHypervisorId().isEmpty())
+                .toList();
+        return requests.stream()
+                .map(request -> !isOpen.test(request)
+                        ? request
+                        : request.toBuilder()
+                                .setDesired(
+                                        isOff(request.getSpec(), registered)
+                                                ? DesiredState.DESIRED_STATE_OFF
+                                                : DesiredState.DESIRED_STATE_RUNNING)
+                                .build())
+                .toList();
+    }
+
+    private static boolean isOff(VmSpec vm, List<DiscoveredVm> registered) {
+        List<DiscoveredVm> copies = registered.stream()
+                .filter(each -> vm.getHypervisorId().isEmpty()
+                        ? each.getName().equalsIgnoreCase(vm.getName())
+                        : each.getHypervisorId().equalsIgnoreCase(vm.getHypervisorId()))
+                .toList();
+        return !copies.isEmpty() && copies.stream().allMatch(each -> each.getState() == VmState.VM_STATE_OFF);
     }
 
     /** A guest that boots from a disk gets the default machine as soon as the cluster can store it. */
@@ -123,7 +161,11 @@ final class VmAddCommand extends WriteCommand {
             owners.addAll(entry.request().getSpec().getPossibleOwnersList());
             owners.addAll(entry.request().getSpec().getPreferredOwnersList());
         }
-        List<String> nodes = owners.isEmpty() ? List.of() : Lookup.nodeNames(status(client));
+        List<NodeStatus> members = status(client).getNodesList();
+        if (members.size() == 2 && members.stream().noneMatch(NodeStatus::getWitness)) {
+            program().warn(FaultCatalog.NO_WITNESS);
+        }
+        List<String> nodes = members.stream().map(NodeStatus::getName).toList();
         owners.stream()
                 .filter(owner ->
                         !nodes.isEmpty() && NameMatch.ofNode(owner, nodes).isEmpty())

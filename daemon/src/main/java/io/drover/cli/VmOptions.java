@@ -7,6 +7,7 @@ import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.InputFile;
 import io.drover.config.Section;
 import io.drover.config.ValueKind;
+import io.drover.model.Priority;
 import io.drover.model.SettingDefinition;
 import io.drover.platform.messages.SettingFields;
 import io.drover.proto.v1.AddVmRequest;
@@ -28,6 +29,13 @@ import picocli.CommandLine.TypeConversionException;
 final class VmOptions {
     private static final ValueKind<Disk> DISK = new ValueKind<>(
             "PATH or PATH:FORMAT, where FORMAT is raw, qcow2 or vhdx", Disk.getDefaultInstance(), VmOptions::disk);
+
+    /** Keys that are for people. */
+    private static final List<String> REMARKS = List.of("notes", "comment", "description", "remarks");
+
+    /** As Get-ClusterGroup gives them. */
+    private static final Map<String, String> WINDOWS_PRIORITIES =
+            Map.of("3000", "high", "2000", "medium", "1000", "low", "0", "no-auto-start");
 
     @Option(
             names = "-f",
@@ -174,6 +182,8 @@ final class VmOptions {
     }
 
     private Described describe(Map<String, String> given, Section entry) {
+        // Get-VM gives each VM's name and GUID twice, beside seventy properties that its host says better.
+        boolean isExport = entry.isWritten("VMName") && entry.isWritten("VMId");
         Map<String, String> settings = new LinkedHashMap<>(given);
         for (SettingDefinition setting : SETTINGS.all()) {
             fillIn(settings, entry, setting.name(), setting);
@@ -184,26 +194,51 @@ final class VmOptions {
             settings.putIfAbsent("liveMigratable", "false");
         }
         VmSpec spec = specification(settings, entry);
+        if (isExport) {
+            spec = spec.toBuilder()
+                    .setHypervisorId(entry.required("VMId", ValueKind.TEXT))
+                    .build();
+        }
         AddVmRequest.Builder request = AddVmRequest.newBuilder()
                 .setSpec(spec)
                 .setNode(or(node, entry, "node"))
                 .setConfirmedOff(confirmedOff)
                 .setTakeOver(takeOver);
-        Optional<DesiredState> inFile =
-                entry.optional("state", ValueKind.oneOf("running", "off")).map(new Choices.State()::convert);
+        Optional<DesiredState> inFile = isExport ? Optional.empty() : stateIn(entry);
         Optional.ofNullable(state)
                 .or(() -> inFile)
-                .or(() -> Optional.of(DesiredState.DESIRED_STATE_RUNNING).filter(running -> spec.getMemory() > 0))
+                .or(() ->
+                        Optional.of(DesiredState.DESIRED_STATE_RUNNING).filter(running -> given.containsKey("memory")))
                 .ifPresent(request::setDesired);
         List<String> names = entry.oneOrMore("name", ValueKind.TEXT);
-        entry.finish();
+        if (!isExport) {
+            REMARKS.stream().filter(entry::isWritten).forEach(entry::has);
+            entry.finish();
+        }
         return new Described(names, request.build(), settings.getOrDefault("memory", ""));
+    }
+
+    /** A VM that is saved or paused stays as it is. */
+    private static Optional<DesiredState> stateIn(Section entry) {
+        return entry.optional("state", ValueKind.oneOf("running", "off", "saved", "paused"))
+                .filter(word -> word.equals("running") || word.equals("off"))
+                .map(new Choices.State()::convert);
+    }
+
+    private static ValueKind<String> kindOf(SettingDefinition setting) {
+        ValueKind<String> kind = ValueKind.of(setting);
+        return setting.type() != Priority.class
+                ? kind
+                : new ValueKind<>(
+                        kind.expected(),
+                        kind.standIn(),
+                        text -> kind.reader().apply(WINDOWS_PRIORITIES.getOrDefault(text, text)));
     }
 
     private static void fillIn(Map<String, String> settings, Section entry, String key, SettingDefinition setting) {
         List<String> texts = setting.isList()
                 ? entry.oneOrMore(key, ValueKind.of(setting))
-                : entry.optional(key, ValueKind.of(setting)).stream().toList();
+                : entry.optional(key, kindOf(setting)).stream().toList();
         if (!texts.isEmpty()) {
             settings.putIfAbsent(setting.name(), String.join(",", texts));
         }

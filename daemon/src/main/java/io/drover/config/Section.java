@@ -24,6 +24,8 @@ import java.util.stream.Collectors;
 public final class Section {
     private static final String COMMAND_EXPECTED = "a list: a program and its arguments";
 
+    private static final int UNKNOWN_MAX = 3;
+
     private final Mapping node;
     private final String path;
     private final ConfigProblems problems;
@@ -59,6 +61,11 @@ public final class Section {
     public boolean has(String key) {
         known.add(key);
         return value(key).isPresent();
+    }
+
+    /** Whether the key is there. Unlike {@link #has}, this does not make it one that errors list as expected. */
+    public boolean isWritten(String key) {
+        return written(key).isPresent();
     }
 
     public Iterable<String> keys() {
@@ -242,16 +249,22 @@ public final class Section {
         }
     }
 
-    /** Reports every key that was never read. */
+    /** Reports every key that was never read. Many are reported together, as they are rather another kind of file. */
     public void finish() {
         Set<String> read = known.stream().flatMap(key -> written(key).stream()).collect(Collectors.toSet());
-        node.entries().forEach((key, entry) -> {
-            if (!read.contains(key)) {
-                String what = Words.find(key, known)
-                        .map(same -> "repeats '" + same + "'")
-                        .orElse("unknown key" + NearMiss.hint(key, known));
-                problems.add(entry.key(), keyPath(key), what, "one of " + String.join(", ", known));
-            }
+        Map<String, Entry> unread = new LinkedHashMap<>(node.entries());
+        unread.keySet().removeAll(read);
+        String expected = "one of " + String.join(", ", known);
+        if (unread.size() > UNKNOWN_MAX) {
+            Place first = unread.values().iterator().next().key();
+            problems.add(first, path, "unknown keys " + String.join(", ", unread.keySet()), expected);
+            return;
+        }
+        unread.forEach((key, entry) -> {
+            String what = Words.find(key, known)
+                    .map(same -> "repeats '" + same + "'")
+                    .orElse("unknown key" + NearMiss.hint(key, known));
+            problems.add(entry.key(), keyPath(key), what, expected);
         });
     }
 

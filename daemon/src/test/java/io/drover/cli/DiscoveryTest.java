@@ -127,8 +127,12 @@ class DiscoveryTest {
 
     @Test
     void oneRefusalHoldsUpNoOtherVm() {
-        cluster.refuse(
-                Status.INVALID_ARGUMENT, ProblemKind.PROBLEM_KIND_USAGE, "VM 'fils' is not added", "no host has it");
+        cluster.atNext(AddVmRequest.class)
+                .refuse(
+                        Status.INVALID_ARGUMENT,
+                        ProblemKind.PROBLEM_KIND_USAGE,
+                        "VM 'fils' is not added",
+                        "no host has it");
 
         Run.Result result = drover("vm add fils dc1 -o json");
 

@@ -97,6 +97,7 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
     private final String address;
     private final List<Object> requests = new ArrayList<>();
     private final Queue<StatusRuntimeException> refusals = new ArrayDeque<>();
+    private Class<?> refusable = Object.class;
     private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
     private OperationRecord operation = OperationRecord.getDefaultInstance();
     private Plan plan = Plan.getDefaultInstance();
@@ -183,6 +184,12 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
                 Metadata.Key.of("drover-problem-bin", ProtoUtils.metadataMarshaller(Problem.getDefaultInstance())),
                 problem);
         refusals.add(status.asRuntimeException(trailers));
+        return this;
+    }
+
+    /** Refusals wait for a request of this kind. */
+    synchronized FakeCluster atNext(Class<?> request) {
+        refusable = request;
         return this;
     }
 
@@ -390,7 +397,7 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
 
     synchronized <T> void answer(Object request, StreamObserver<T> observer, Supplier<T> answer) {
         requests.add(request);
-        if (!refusals.isEmpty()) {
+        if (!refusals.isEmpty() && refusable.isInstance(request)) {
             observer.onError(refusals.remove());
             return;
         }

@@ -8,8 +8,11 @@ import java.util.Optional;
 
 /** Words from a fixed set, in any case and however they are joined: no-auto-start, NoAutoStart, NO_AUTO_START. */
 public final class Words {
-    private static final List<String> TRUE = List.of("true", "yes", "on", "$true");
-    private static final List<String> FALSE = List.of("false", "no", "off", "$false");
+    // Excel saves its truth values in its own language.
+    private static final List<String> TRUE =
+            List.of("true", "yes", "on", "$true", "wahr", "vrai", "verdadero", "vero", "waar");
+    private static final List<String> FALSE =
+            List.of("false", "no", "off", "$false", "falsch", "faux", "falso", "onwaar");
 
     private Words() {}
 
