@@ -55,14 +55,6 @@ public final class MoveSettings {
         return text.build();
     }
 
-    /** Sets one of the things that the host does to a VM by itself. */
-    public static InstanceText automaticAction(String guid, String property, int action) {
-        return InstanceText.of("Msvm_VirtualSystemSettingData")
-                .uint16(property, action)
-                .string("InstanceID", "Microsoft:" + guid)
-                .build();
-    }
-
     /** Makes a planned VM use its files in place; otherwise the host copies them to its own folder. */
     public static InstanceText inPlace(String guid, String folder, String checkpoints) {
         return InstanceText.of("Msvm_VirtualSystemSettingData")

@@ -3,16 +3,19 @@ package io.drover.hyperv.guests;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
-import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The settings by which Hyper-V starts a VM by itself, and so without a lease. */
 public enum AutomaticAction {
@@ -93,15 +96,46 @@ public enum AutomaticAction {
                     HypervProblem.STORAGE,
                     "");
         }
-        calls.run(
-                what,
-                CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
-                        .instance("SystemSettings", MoveSettings.automaticAction(here.guid(), property, NOTHING))
-                        .build(),
-                CHANGE);
+        // The caller's settings may be older than the note about the other action.
+        Optional<String> notes = settingsOf(calls, here).flatMap(this::notesWithFormerValue);
+        try {
+            change(what, calls, here, notes);
+        } catch (HypervisorException e) {
+            if (notes.isEmpty() || e.kind() == HypervisorException.Kind.UNREACHABLE) {
+                throw e;
+            }
+            // Only the action matters for safety.
+            change(what, calls, here, Optional.empty());
+        }
         if (!isDisabled(settingsOf(calls, here))) {
             throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
         }
+    }
+
+    /** The former value goes into the VM's notes, which follow it from host to host. Uninstall-Drover.ps1 reads it. */
+    private Optional<String> notesWithFormerValue(CimInstance settings) {
+        int value = settings.uint16(property).orElse(0);
+        String start = "Drover: the " + title() + " was ";
+        Stream<String> others =
+                settings.texts("Notes").stream().flatMap(String::lines).filter(line -> !line.startsWith(start));
+        return value > NOTHING
+                ? Optional.of(Stream.concat(others, Stream.of(start + text(value) + "."))
+                        .collect(Collectors.joining("\n")))
+                : Optional.empty();
+    }
+
+    private void change(String what, HostCalls calls, SystemFacts here, Optional<String> notes) {
+        InstanceText.Builder wanted = InstanceText.of("Msvm_VirtualSystemSettingData")
+                .uint16(property, NOTHING)
+                .string("InstanceID", "Microsoft:" + here.guid());
+        // Hyper-V keeps only the first element.
+        notes.ifPresent(text -> wanted.strings("Notes", List.of(text)));
+        calls.run(
+                what,
+                CimInvocation.of(HostCalls.management(), "ModifySystemSettings")
+                        .instance("SystemSettings", wanted.build())
+                        .build(),
+                CHANGE);
     }
 
     private static Optional<CimInstance> settingsOf(HostCalls calls, SystemFacts here) {

@@ -13,6 +13,7 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskAccess;
+import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -31,6 +32,7 @@ public final class DiskReach {
     private static final Set<String> VIRTUAL_DISKS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
 
     private final HostCalls calls;
+    private final HeldDiskLooks heldDisks = new HeldDiskLooks(path -> new File(path).isFile(), System::nanoTime);
 
     public DiskReach(HostCalls calls) {
         this.calls = calls;
@@ -84,6 +86,10 @@ public final class DiskReach {
         if (!isVirtualDisk(path)) {
             return DiskAccess.UNKNOWN;
         }
+        return heldDisks.access(path, () -> askHost(path));
+    }
+
+    private DiskAccess askHost(String path) {
         String what = "cannot look at the disk " + path;
         try {
             CimResult result = settingsOf(what, path);

@@ -9,15 +9,14 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.model.VmSpec;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Supplier;
 
 /** Closes the files that a dead host has left open, on the file servers that the administrator has named for that. */
 public final class FileServers {
     private static final CimClass OPEN_FILE = CimNamespace.SMB.cimClass("MSFT_SmbOpenFile");
-    private static final List<String> KEYS = List.of("ClusterNodeName", "FileId", "ScopeName", "SessionId");
     private static final CimClass SHARE = CimNamespace.SMB.cimClass("MSFT_SmbShare");
 
     private final Map<String, Supplier<CimSession>> servers;
@@ -62,16 +61,31 @@ public final class FileServers {
         List<OrphanedFiles.Share> shares = server.list("the shares of the file server", CimQuery.all(SHARE)).stream()
                 .map(row -> new OrphanedFiles.Share(text(row, "Name"), text(row, "ScopeName"), text(row, "Path")))
                 .toList();
-        int closed = 0;
+        Map<CimInstance, OrphanedFiles.Orphan> orphans = new LinkedHashMap<>();
         for (CimInstance file : open(server)) {
-            Optional<OrphanedFiles.Orphan> orphan = files.orphan(
-                    name, shares, new OrphanedFiles.Handle(text(file, "ClientUserName"), text(file, "Path")));
-            if (orphan.isPresent()) {
-                forceClose(server, file.reference(KEYS), orphan.get());
-                closed++;
+            files.orphan(name, shares, new OrphanedFiles.Handle(text(file, "ClientUserName"), text(file, "Path")))
+                    .ifPresent(orphan -> orphans.put(file, orphan));
+        }
+        if (orphans.isEmpty()) {
+            return 0;
+        }
+        // Sources disagree on the keys of a handle, so the server is asked how it names each.
+        int closed = 0;
+        for (CimReference handle : server.references("the open files of the file server", CimQuery.all(OPEN_FILE))) {
+            for (Map.Entry<CimInstance, OrphanedFiles.Orphan> orphan : orphans.entrySet()) {
+                if (isOf(handle, orphan.getKey())) {
+                    forceClose(server, handle, orphan.getValue());
+                    closed++;
+                }
             }
         }
         return closed;
+    }
+
+    private static boolean isOf(CimReference handle, CimInstance file) {
+        return handle.key("FileId").isPresent()
+                && handle.keys().entrySet().stream()
+                        .allMatch(key -> text(file, key.getKey()).equals(key.getValue()));
     }
 
     private static void forceClose(HostCalls server, CimReference handle, OrphanedFiles.Orphan orphan) {
