@@ -1,10 +1,12 @@
 package io.drover.cli;
 
 import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.HostTables;
 import io.drover.cli.output.Printer;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HostFinding;
 import io.drover.proto.v1.HostFindingState;
 import io.drover.proto.v1.HostRequest;
@@ -14,8 +16,12 @@ import io.drover.proto.v1.HostVerification;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.proto.v1.SmokeTestResult;
 import io.drover.proto.v1.SmokeTestStep;
+import io.drover.proto.v1.VerificationServiceGrpc;
+import io.drover.proto.v1.VerifyHostsRequest;
+import io.drover.proto.v1.VmStatus;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -144,17 +150,24 @@ final class HostCommand {
                 "Checks what would block live migration, on each host and between each pair of hosts.",
                 "It changes nothing. A VM of each source is checked against each target, which tries delegation, names,"
                         + " ports and storage.",
+                "Without hosts and --config, the cluster's agents check their own hosts, with their own account.",
                 "Exit code 3: something stands in the way."
             })
     static final class Verify extends OfSettings {
+        private static final Duration THROUGH_AGENTS = Duration.ofMinutes(12);
+
         @Option(names = "--all", description = "Also show the checks that passed.")
         private boolean isAll;
 
+        @Option(
+                names = "--node",
+                paramLabel = "NODE",
+                description = "Through the agents: only this node, and the pairs that it is in.")
+        private String node = "";
+
         @Override
         ExitCode run() {
-            HostRequest request = HostOptions.request(program(), access, wanted);
-            HostVerification verification =
-                    HostOptions.checked(() -> Drover.hostServices().verify(request));
+            HostVerification verification = access.isGiven() ? directly() : throughAgents();
             Printer printer = program().printer();
             printer.print(
                     () -> ProtoJson.array(verification.getFindingsList()),
@@ -164,6 +177,40 @@ final class HostCommand {
                             .anyMatch(each -> each == HostFindingState.HOST_FINDING_STATE_BLOCKED)
                     ? ExitCode.REFUSED
                     : ExitCode.DONE;
+        }
+
+        private HostVerification directly() {
+            if (!node.isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.USAGE, "--node takes neither hosts nor --config", "", "drover host verify --help");
+            }
+            HostRequest request = HostOptions.request(program(), access, wanted);
+            return HostOptions.checked(() -> Drover.hostServices().verify(request));
+        }
+
+        private HostVerification throughAgents() {
+            try (ClusterClient client = program().client()) {
+                GetStatusResponse status = client.status();
+                VerifyHostsRequest request = VerifyHostsRequest.newBuilder()
+                        .setNode(node.isEmpty() ? "" : Lookup.node(status, node).getName())
+                        .addAllVms(status.getVmsList().stream()
+                                .map(VmStatus::getName)
+                                .toList())
+                        .build();
+                HostVerification found = client.write(
+                        stub -> VerificationServiceGrpc.newBlockingStub(stub.getChannel())
+                                .withDeadline(stub.getCallOptions().getDeadline())
+                                .verifyHosts(request),
+                        THROUGH_AGENTS);
+                if (found.getFindingsCount() == 0) {
+                    throw CommandException.of(
+                            ExitCode.USAGE,
+                            "nothing was verified",
+                            "no such node is a Hyper-V host",
+                            "drover validate");
+                }
+                return found;
+            }
         }
     }
 

@@ -48,6 +48,10 @@ final class HostOptions {
             return hosts;
         }
 
+        boolean isGiven() {
+            return !hosts.isEmpty() || config != null;
+        }
+
         HostAccess form() {
             return HostAccess.newBuilder()
                     .setConfig(

@@ -40,7 +40,7 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
             "For Hyper-V hosts it also shows whether and when they were rehearsed.",
-            "Exit code 1: a protected VM could not fail over, a host could not be drained, or a fencing device fails its test."
+            "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, or no VM would start after a power failure."
         })
 final class ValidateCommand extends BaseCommand.Client {
     @Parameters(paramLabel = "VM", description = "Only these VMs, and no hosts.")
@@ -69,17 +69,18 @@ final class ValidateCommand extends BaseCommand.Client {
                     "its coordinator is too old",
                     "upgrade " + status.getCoordinator());
         }
-        List<String> devices = FaultMessages.problems(status)
-                .filter(problem -> problem.kind() == FaultKind.FENCING_DEVICE)
+        List<String> problems = FaultMessages.problems(status)
+                .filter(problem ->
+                        problem.kind() == FaultKind.FENCING_DEVICE || problem.kind() == FaultKind.NO_COLD_START)
                 .map(Fault::text)
                 .toList();
         List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
         program()
                 .printer()
-                .print(() -> tree(vms, hosts, devices, rehearsals), () -> lines(vms, hosts, devices, rehearsals));
+                .print(() -> tree(vms, hosts, problems, rehearsals), () -> lines(vms, hosts, problems, rehearsals));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && hosts.stream().allMatch(host -> host.getDrain().getPossible());
-        return isWell && devices.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+        return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
     /** Rehearsals do not change the verdict, so an agent that cannot tell of them is no failure. */
@@ -111,7 +112,7 @@ final class ValidateCommand extends BaseCommand.Client {
     }
 
     private static JsonNode tree(
-            List<VmStatus> vms, List<NodeStatus> hosts, List<String> devices, List<RehearsalResult> rehearsals) {
+            List<VmStatus> vms, List<NodeStatus> hosts, List<String> problems, List<RehearsalResult> rehearsals) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         ArrayNode ofVms = tree.putArray("vms");
         vms.forEach(vm -> ofVms.addObject()
@@ -121,13 +122,13 @@ final class ValidateCommand extends BaseCommand.Client {
         ArrayNode ofHosts = tree.putArray("nodes");
         hosts.forEach(
                 host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
-        devices.forEach(tree.putArray("problems")::add);
+        problems.forEach(tree.putArray("problems")::add);
         tree.set("rehearsals", ProtoJson.array(rehearsals));
         return tree;
     }
 
     private List<String> lines(
-            List<VmStatus> vms, List<NodeStatus> hosts, List<String> devices, List<RehearsalResult> rehearsals) {
+            List<VmStatus> vms, List<NodeStatus> hosts, List<String> problems, List<RehearsalResult> rehearsals) {
         Table ofVms = new Table()
                 .column("VM")
                 .column("NODE")
@@ -157,7 +158,7 @@ final class ValidateCommand extends BaseCommand.Client {
         }
         lines.addAll(RehearsalView.results(
                 rehearsals, program().surroundings().zone(), program().printer().colours()));
-        devices.forEach(problem -> lines.addAll(List.of("", problem)));
+        problems.forEach(problem -> lines.addAll(List.of("", problem)));
         return lines;
     }
 

@@ -11,6 +11,8 @@ import io.drover.hypervisor.Mounts;
 import io.drover.model.LeaseTerms;
 import io.drover.model.ProbeStatus;
 import io.drover.node.port.Irreversible;
+import io.drover.runtime.hostsetup.HostCheckServer;
+import io.drover.runtime.hostsetup.VerificationServer;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
@@ -24,7 +26,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Wires up an agent's part in rehearsals, and what their results change in its takeovers. Thread-safe. */
+/** Wires up an agent's part in rehearsals and verifications, and what the rehearsals' results change in its takeovers. Thread-safe. */
 final class Rehearsals {
     private static final Duration TEND_EVERY = Duration.ofSeconds(5);
 
@@ -55,7 +57,8 @@ final class Rehearsals {
             Reasons reasons,
             Closing closing) {
         Optional<HostRehearsals> host = Optional.empty();
-        if (!config.isWitness() && config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
+        if (hyperv().isPresent()) {
+            HypervisorConfig.Hyperv hyperv = hyperv().get();
             HostRehearsals own = closing.add(
                     "rehearsals",
                     new HostRehearsals(
@@ -75,7 +78,17 @@ final class Rehearsals {
         // A leader waits for acts, so the two never share their threads.
         Workers acts = closing.add("rehearsal acts", new Workers("drover-scratch"));
         Workers leaders = closing.add("rehearsal leaders", new Workers("drover-rehearsal"));
+        RehearsalServer leader = new RehearsalServer(cluster, records, terms, leaders, clock, reasons);
         return List.of(
-                new ScratchServer(host, acts), new RehearsalServer(cluster, records, terms, leaders, clock, reasons));
+                new ScratchServer(host, acts),
+                leader,
+                new HostCheckServer(hyperv(), acts),
+                new VerificationServer(leader::hosts, cluster::agent, leaders));
+    }
+
+    private Optional<HypervisorConfig.Hyperv> hyperv() {
+        return !config.isWitness() && config.hypervisor() instanceof HypervisorConfig.Hyperv own
+                ? Optional.of(own)
+                : Optional.empty();
     }
 }

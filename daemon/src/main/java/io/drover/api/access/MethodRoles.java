@@ -3,6 +3,7 @@ package io.drover.api.access;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.EnsembleServiceGrpc;
+import io.drover.proto.v1.HostCheckServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
@@ -10,6 +11,7 @@ import io.drover.proto.v1.MigrationServiceGrpc;
 import io.drover.proto.v1.RehearsalServiceGrpc;
 import io.drover.proto.v1.ReportServiceGrpc;
 import io.drover.proto.v1.ScratchServiceGrpc;
+import io.drover.proto.v1.VerificationServiceGrpc;
 import io.drover.tls.AccessRole;
 import io.grpc.MethodDescriptor;
 import io.grpc.health.v1.HealthGrpc;
@@ -82,6 +84,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getSetVmMethod(),
                 HostServiceGrpc.getLeaveMethod(),
                 RehearsalServiceGrpc.getRehearseMethod(),
+                VerificationServiceGrpc.getVerifyHostsMethod(),
                 AccessServiceGrpc.getIssueCertificateMethod(),
                 AccessServiceGrpc.getListCertificatesMethod(),
                 AccessServiceGrpc.getRevokeCertificateMethod(),
@@ -95,6 +98,8 @@ public final class MethodRoles {
                 InventoryServiceGrpc.getListHostVmsMethod(),
                 InventoryServiceGrpc.getGetRoleOwnersMethod(),
                 InventoryServiceGrpc.getRemoveRoleMethod(),
+                HostCheckServiceGrpc.getDescribeTargetMethod(),
+                HostCheckServiceGrpc.getCheckHostMethod(),
                 ScratchServiceGrpc.getExamineMethod(),
                 ScratchServiceGrpc.getBeginMethod(),
                 ScratchServiceGrpc.getContinueMethod(),

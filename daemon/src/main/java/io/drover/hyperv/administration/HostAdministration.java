@@ -12,6 +12,7 @@ import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.host.MigrationServiceSettings;
 import io.drover.hyperv.moves.MoveTrials;
 import io.drover.hyperv.setup.HostView;
+import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -131,14 +132,25 @@ public final class HostAdministration implements AutoCloseable {
     /**
      * Collects the facts relevant to migrations from and to this host.
      *
+     * @param shares those that the host has to reach, besides the folders of its configuration
      * @param clock the reference for the host's time
      * @param isReachable tests whether an address is reachable from here on {@link #MIGRATION_PORT}
      * @throws HypervisorException if the host cannot be queried
      */
-    public HostView view(WantedSettings wanted, Set<String> clustered, Clock clock, Predicate<String> isReachable) {
+    public HostView view(
+            WantedSettings wanted,
+            Set<String> clustered,
+            List<String> shares,
+            Clock clock,
+            Predicate<String> isReachable) {
         MigrationSettings now = settings.read();
         return new HostExamination(calls, config)
-                .view(now, wanted.differences(now), startingVms(clustered), clock, isReachable);
+                .view(now, wanted.differences(now), startingVms(clustered), shares, clock, isReachable);
+    }
+
+    /** Returns the shares that hold the definitions of the host's VMs. */
+    public List<String> shares() {
+        return new HostExamination(calls, config).shares();
     }
 
     /**
@@ -150,7 +162,7 @@ public final class HostAdministration implements AutoCloseable {
      * @return the objections to individual VMs, followed by the result for the pair of hosts
      * @throws HypervisorException if this host cannot be queried
      */
-    public List<MoveTrial> trials(HostView source, HostView target) {
+    public List<MoveTrial> trials(HostView source, MoveTarget target) {
         return new MoveTrials(calls, inventory, source, target).run();
     }
 

@@ -19,6 +19,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.Shares;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;
@@ -31,6 +32,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Reads the facts about a host that affect migrations from and to it. */
 final class HostExamination {
@@ -43,7 +45,7 @@ final class HostExamination {
 
     private static final CimQuery VMS = CimQuery.of(
             CimNamespace.VIRTUALIZATION,
-            "SELECT InstanceID,ElementName,Version,VirtualSystemType FROM Msvm_VirtualSystemSettingData");
+            "SELECT InstanceID,ConfigurationDataRoot,ElementName,Version,VirtualSystemType FROM Msvm_VirtualSystemSettingData");
 
     private static final CimQuery CLUSTER_SERVICE =
             CimQuery.of(CimNamespace.CIMV2, "SELECT * FROM Win32_Service WHERE Name = 'ClusSvc'");
@@ -65,6 +67,7 @@ final class HostExamination {
             MigrationSettings settings,
             List<SettingDifference> differences,
             List<String> startingVms,
+            List<String> shares,
             Clock clock,
             Predicate<String> isReachable) {
         CimInstance computer = one("Win32_ComputerSystem");
@@ -90,11 +93,19 @@ final class HostExamination {
                 clockAhead(clock),
                 hasCredentialGuard(),
                 !isInDomain && hasClusterService(calls),
-                config.folders().stream()
+                Stream.concat(config.folders().stream(), shares.stream())
+                        .distinct()
                         .map(this::trouble)
                         .flatMap(Optional::stream)
                         .toList(),
                 startingVms);
+    }
+
+    List<String> shares() {
+        return calls.list("the settings of VMs", VMS).stream()
+                .flatMap(each -> Shares.of(each.text("ConfigurationDataRoot").orElse("") + "\\").stream())
+                .distinct()
+                .toList();
     }
 
     private CimInstance one(String type) {

@@ -8,6 +8,7 @@ import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.setup.HostView;
+import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
 import io.drover.hyperv.setup.MoveTrial.Outcome;
 import io.drover.hypervisor.HypervisorException;
@@ -50,9 +51,9 @@ public final class MoveTrials {
     private final HostCalls calls;
     private final Inventory inventory;
     private final HostView source;
-    private final HostView target;
+    private final MoveTarget target;
 
-    public MoveTrials(HostCalls calls, Inventory inventory, HostView source, HostView target) {
+    public MoveTrials(HostCalls calls, Inventory inventory, HostView source, MoveTarget target) {
         this.calls = calls;
         this.inventory = inventory;
         this.source = source;

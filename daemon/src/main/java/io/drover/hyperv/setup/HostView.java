@@ -1,5 +1,6 @@
 package io.drover.hyperv.setup;
 
+import io.drover.config.MigrationNetwork;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
 import java.time.Duration;
@@ -55,5 +56,11 @@ public record HostView(
         vmVersions = Map.copyOf(vmVersions);
         folders = List.copyOf(folders);
         startingVms = List.copyOf(startingVms);
+    }
+
+    public MoveTarget asTarget() {
+        List<String> subnets =
+                settings.networks().stream().map(MigrationNetwork::subnet).toList();
+        return new MoveTarget(fullName, domain, version, processorMaker, subnets, switches);
     }
 }

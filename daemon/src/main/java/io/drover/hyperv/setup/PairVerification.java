@@ -1,9 +1,9 @@
 package io.drover.hyperv.setup;
 
-import io.drover.config.MigrationNetwork;
 import io.drover.hyperv.setup.Finding.State;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +19,10 @@ final class PairVerification {
                     + " FOLDER, a folder that both hosts reach; verify again; Remove-VM -Name drover-trial";
 
     private final HostView source;
-    private final HostView target;
+    private final MoveTarget target;
     private final List<Finding> findings = new ArrayList<>();
 
-    private PairVerification(HostView source, HostView target) {
+    private PairVerification(HostView source, MoveTarget target) {
         this.source = source;
         this.target = target;
     }
@@ -32,7 +32,7 @@ final class PairVerification {
      *
      * @param trials the trial moves; those of other pairs are ignored
      */
-    static List<Finding> of(HostView source, HostView target, List<MoveTrial> trials) {
+    static List<Finding> of(HostView source, MoveTarget target, List<MoveTrial> trials) {
         PairVerification pair = new PairVerification(source, target);
         pair.versions();
         pair.vmVersions();
@@ -158,13 +158,10 @@ final class PairVerification {
     }
 
     private void sharedNetworks() {
-        boolean isShared = source.settings().networks().stream()
-                .map(MigrationNetwork::subnet)
-                .anyMatch(each -> target.settings().networks().stream()
-                        .anyMatch(other -> other.subnet().equals(each)));
-        if (!isShared
-                && !source.settings().networks().isEmpty()
-                && !target.settings().networks().isEmpty()) {
+        List<String> own = source.asTarget().subnets();
+        if (Collections.disjoint(own, target.subnets())
+                && !own.isEmpty()
+                && !target.subnets().isEmpty()) {
             add(
                     "networks",
                     State.WARNING,

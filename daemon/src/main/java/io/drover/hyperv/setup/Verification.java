@@ -36,10 +36,18 @@ public final class Verification {
         for (HostView source : hosts) {
             for (HostView target : hosts) {
                 if (!source.fullName().equals(target.fullName())) {
-                    verification.findings.addAll(PairVerification.of(source, target, trials));
+                    verification.findings.addAll(PairVerification.of(source, target.asTarget(), trials));
                 }
             }
         }
+        return List.copyOf(verification.findings);
+    }
+
+    /** Returns the findings for one host, and then for its moves to each target. */
+    public static List<Finding> of(HostView source, List<MoveTarget> targets, List<MoveTrial> trials) {
+        Verification verification = new Verification();
+        verification.host(source);
+        targets.forEach(target -> verification.findings.addAll(PairVerification.of(source, target, trials)));
         return List.copyOf(verification.findings);
     }
 
@@ -172,7 +180,7 @@ public final class Verification {
                     host,
                     State.BLOCKED,
                     each,
-                    "give the computer account of the host full control of the share and of the folder");
+                    "give the agents' account and the host's computer account full control of the share and of the folder");
         }
     }
 

@@ -10,6 +10,7 @@ import io.drover.hyperv.setup.DelegationScript;
 import io.drover.hyperv.setup.Finding;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.setup.HypervisorHost;
+import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
 import io.drover.hyperv.setup.Verification;
 import io.drover.hypervisor.HypervisorException;
@@ -163,7 +164,7 @@ public final class DroverHostServices implements HostServices {
         for (HypervisorConfig.Hyperv each : HostList.of(request.getAccess())) {
             WantedSettings wanted = HostList.wanted(each.liveMigration(), request.getWanted());
             try (HostAdministration host = HostAdministration.of(each)) {
-                views.add(host.view(wanted, Set.copyOf(request.getVmsList()), clock, isReachable));
+                views.add(host.view(wanted, Set.copyOf(request.getVmsList()), List.of(), clock, isReachable));
                 answering.add(each);
             } catch (HypervisorException e) {
                 findings.add(new Finding(
@@ -188,7 +189,7 @@ public final class DroverHostServices implements HostServices {
             try (HostAdministration host = HostAdministration.of(hosts.get(i))) {
                 for (HostView target : views) {
                     if (!target.fullName().equals(source.fullName())) {
-                        trials.addAll(trials(host, source, target));
+                        trials.addAll(trials(host, source, target.asTarget()));
                     }
                 }
             }
@@ -197,7 +198,7 @@ public final class DroverHostServices implements HostServices {
     }
 
     /** A host that just answered may be gone now. The findings for the others still count. */
-    private static List<MoveTrial> trials(HostAdministration host, HostView source, HostView target) {
+    static List<MoveTrial> trials(HostAdministration host, HostView source, MoveTarget target) {
         try {
             return host.trials(source, target);
         } catch (HypervisorException e) {

@@ -15,6 +15,7 @@ import io.drover.model.ErrorKind;
 import io.drover.model.EventKind;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
@@ -213,13 +214,19 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
         });
     }
 
+    /** Returns the nodes that are no witnesses, sorted. Blocks. */
+    public List<NodeId> hosts() {
+        return read(RecordKind.NODES)
+                .filter(node -> !node.witness())
+                .map(NodeRecord::id)
+                .sorted()
+                .toList();
+    }
+
     /** A silent node is taken for a Hyper-V host only if another is one. */
     private ListRehearsalsResponse results(Workers askers) {
-        List<CompletableFuture<List<RehearsalResult>>> asked = read(RecordKind.NODES)
-                .filter(node -> !node.witness())
-                .map(node -> node.id().value())
-                .sorted()
-                .map(node -> askers.call(() -> resultsOf(node)).toCompletableFuture())
+        List<CompletableFuture<List<RehearsalResult>>> asked = hosts().stream()
+                .map(node -> askers.call(() -> resultsOf(node.value())).toCompletableFuture())
                 .toList();
         List<RehearsalResult> all =
                 asked.stream().flatMap(answer -> answer.join().stream()).toList();
