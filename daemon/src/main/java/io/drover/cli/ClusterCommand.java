@@ -7,6 +7,7 @@ import io.drover.cli.setup.NewHost;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
+import io.drover.model.FaultCatalog;
 import io.drover.model.text.NameMatch;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.GetStatusResponse;
@@ -50,6 +51,12 @@ final class ClusterCommand {
                 description = "The other hosts. The command that each of them runs to join is printed.")
         private List<String> hosts = List.of();
 
+        @Option(
+                names = "--witness",
+                paramLabel = "HOST",
+                description = "A third machine for two hosts, which only votes. The command that it runs is printed.")
+        private @Nullable String witness;
+
         @Mixin
         private NameOptions names = new NameOptions();
 
@@ -63,7 +70,10 @@ final class ClusterCommand {
             if (hosts.isEmpty()) {
                 super.whatNext(client, status);
             }
-            for (String other : hosts) {
+            if (hosts.size() == 1 && witness == null && status.getNodesCount() < 2) {
+                program().warn(FaultCatalog.NO_WITNESS);
+            }
+            for (String other : others()) {
                 String name = other.matches("[0-9.]+") ? other : other.replaceFirst("\\..*", "");
                 if (NameMatch.ofNode(name, Lookup.nodeNames(status)).isEmpty()) {
                     CreateJoinTokenRequest request = CreateJoinTokenRequest.newBuilder()
@@ -74,9 +84,15 @@ final class ClusterCommand {
                     String token = client.write(
                                     stub -> ClusterClient.access(stub).createJoinToken(request))
                             .getToken();
-                    program().note("on " + name + ", within an hour: drover node join " + token);
+                    program()
+                            .note("on " + name + ", within an hour: drover node join " + token
+                                    + (other.equals(witness) ? " --witness" : ""));
                 }
             }
+        }
+
+        private List<String> others() {
+            return Stream.concat(hosts.stream(), Stream.ofNullable(witness)).toList();
         }
 
         @Override
@@ -91,7 +107,7 @@ final class ClusterCommand {
         JoinResponse admit(NewHost host) {
             CertificateAuthority authority = CertificateAuthority.create(
                     cluster,
-                    names.including(Stream.concat(Stream.of(host.address()), hosts.stream())
+                    names.including(Stream.concat(Stream.of(host.address()), others().stream())
                             .toList()),
                     program().surroundings().clock().instant());
             return preview(host).toBuilder()

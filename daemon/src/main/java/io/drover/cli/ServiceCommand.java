@@ -3,6 +3,7 @@ package io.drover.cli;
 import io.drover.cli.setup.WindowsService;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.config.ConfigFile;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -83,12 +84,14 @@ final class ServiceCommand {
         }
 
         private WindowsService service() {
+            Path file = AgentFile.read(RequiredPath.of(config)).file().toAbsolutePath();
             WindowsService service = new WindowsService(
                     Path.of(System.getProperty("java.class.path")).toAbsolutePath(),
                     javaHome.toAbsolutePath(),
                     System.getProperty("drover.jvm.flags", ""),
-                    AgentFile.read(RequiredPath.of(config)).file().toAbsolutePath(),
-                    Path.of(program().surroundings().variable("ProgramData").orElse("C:\\ProgramData"), "Drover"));
+                    file,
+                    Path.of(program().surroundings().variable("ProgramData").orElse("C:\\ProgramData"), "Drover"),
+                    ConfigFile.read(file).isWitness());
             if (service.flags().isEmpty() || !Files.exists(service.procrun())) {
                 throw CommandException.of(
                         ExitCode.USAGE,

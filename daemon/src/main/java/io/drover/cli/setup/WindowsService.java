@@ -12,7 +12,7 @@ import java.util.List;
  * @param flags the JVM's flags, separated by spaces
  * @param dataFolder the working folder, which gets the folder {@code logs}
  */
-public record WindowsService(Path jar, Path javaHome, String flags, Path config, Path dataFolder) {
+public record WindowsService(Path jar, Path javaHome, String flags, Path config, Path dataFolder, boolean isWitness) {
     public static final String NAME = "drover-agent";
 
     /** The agent reports its exit code when it stops. Windows counts that as a failure only after this command. */
@@ -55,7 +55,9 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
                 (exists ? "//US//" : "//IS//") + NAME,
                 "--Install=" + procrun(),
                 "--DisplayName=Drover agent",
-                "--Description=Keeps the virtual machines of this host running as part of its cluster.",
+                isWitness
+                        ? "--Description=Votes in a cluster of two hosts."
+                        : "--Description=Keeps the virtual machines of this host running as part of its cluster.",
                 // The network and Hyper-V start first.
                 "--Startup=delayed",
                 // Procrun adds these on install but not on update. The agent waits for vmms and WinRM itself.
@@ -66,7 +68,7 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
                 "--Classpath=" + list(List.of(jar.toString())),
                 "--StartMode=jvm",
                 "--StartClass=io.drover.cli.Drover",
-                "--StartParams=" + list(List.of("agent", "--config", config.toString())),
+                "--StartParams=" + list(List.of(isWitness ? "witness" : "agent", "--config", config.toString())),
                 "--StartPath=" + dataFolder,
                 // Procrun calls exit(0) for this class, which triggers the agent's normal shutdown.
                 "--StopMode=jvm",

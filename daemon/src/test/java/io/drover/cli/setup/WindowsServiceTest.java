@@ -17,7 +17,8 @@ class WindowsServiceTest {
                 Path.of("java"),
                 "-Xmx512m -XX:SharedArchiveFile={service}.jsa",
                 Path.of(config),
-                Path.of("data"));
+                Path.of("data"),
+                false);
     }
 
     @Test
