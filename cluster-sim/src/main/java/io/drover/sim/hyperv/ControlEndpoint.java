@@ -1,9 +1,11 @@
 package io.drover.sim.hyperv;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.NextFailures;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.wire.Listeners;
 import java.io.IOException;
@@ -41,7 +43,9 @@ final class ControlEndpoint implements AutoCloseable {
             "/effort",
             this::effort,
             "/states",
-            this::states));
+            this::states,
+            "/vms",
+            this::vms));
 
     /**
      * Opens the port.
@@ -191,6 +195,13 @@ final class ControlEndpoint implements AutoCloseable {
                         work,
                         query.find("message").orElse(""),
                         query.number("hresult").orElse(0L));
+    }
+
+    /** Returns each host's VMs as JSON. */
+    private String vms() {
+        Map<String, Object> all = new TreeMap<>();
+        hosts.hostNames().forEach(name -> all.put(name, new WindowsSetup(hosts.host(name)).vms()));
+        return new ObjectMapper().valueToTree(all) + "\n";
     }
 
     private String truth() {

@@ -160,7 +160,7 @@ public final class EmulatedHosts implements AutoCloseable {
         settings.basicPassword().ifPresent(each -> authentications.add(new BasicAuthentication(USER, each)));
         if (!settings.isHttp()) {
             authentications.add(new CertificateAuthentication());
-            settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each)));
+            settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each, misbehaviours)));
         }
         return new HttpEndpoint(
                 port,

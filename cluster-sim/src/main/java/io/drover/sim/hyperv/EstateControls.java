@@ -10,9 +10,11 @@ import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -40,6 +42,15 @@ final class EstateControls {
                 query -> host(query)
                         .healthRecords()
                         .add(query.text("source"), Long.parseLong(query.text("code")), Duration.ZERO));
+        all.put("/host/setup", this::setUp);
+        all.put(
+                "/vm/settings",
+                query -> new WindowsSetup(host(query))
+                        .change(
+                                query.text("id"),
+                                query.number("start"),
+                                query.number("recovery"),
+                                query.find("notes")));
         all.put("/file-server", query -> hosts.site().fileServer().keepHandles(query.seconds()));
         all.put("/vm/create", this::create);
         all.put(
@@ -81,6 +92,17 @@ final class EstateControls {
         query.flag("gpu").ifPresent(equipment::setGpu);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
+    }
+
+    private void setUp(ControlQuery query) {
+        WindowsSetup setup = new WindowsSetup(host(query));
+        for (WindowsSetup.Part part : WindowsSetup.Part.values()) {
+            query.flag(part.name().toLowerCase(Locale.ROOT)).ifPresent(isThere -> setup.set(part, isThere));
+        }
+        query.flag("log").ifPresent(setup::showLog);
+        query.flag("migration").ifPresent(setup::enableMigration);
+        query.flag("kerberos").ifPresent(setup::useKerberos);
+        query.find("networks").ifPresent(unused -> setup.setNetworks(query.list("networks")));
     }
 
     private void create(ControlQuery query) {

@@ -2,6 +2,7 @@ package io.drover.sim.hyperv;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -50,6 +51,11 @@ public final class HypervHostsCommand implements Callable<Integer> {
 
     @Option(names = "--off", description = "VMs are off at first. Default: they run.")
     private boolean isOff;
+
+    @Option(
+            names = "--fresh",
+            description = "Hosts have Windows' own defaults, and work only once they are set up. Default: they are.")
+    private boolean isFresh;
 
     @Option(
             names = "--port",
@@ -135,6 +141,9 @@ public final class HypervHostsCommand implements Callable<Integer> {
         try (EmulatedHosts running = EmulatedHosts.start(settings(directory));
                 ControlEndpoint control = new ControlEndpoint(running, controlPort)) {
             createOff(running);
+            if (isFresh) {
+                running.hostNames().forEach(name -> new WindowsSetup(running.host(name)).makeFresh());
+            }
             misbehaviours.forEach(each -> control.switchOn(each));
             print(running, control);
             Runtime.getRuntime().addShutdownHook(hook);

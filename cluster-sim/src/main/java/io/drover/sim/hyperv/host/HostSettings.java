@@ -65,6 +65,15 @@ final class HostSettings {
         return address.substring(0, address.lastIndexOf('.')) + ".0";
     }
 
+    /** Replaces the migration networks by these, each such as {@code 192.0.2.0/24}. */
+    void setNetworks(List<String> subnets) {
+        networks.clear();
+        for (String subnet : subnets) {
+            String[] parts = subnet.split("/", 2);
+            networks.add(network(parts[0], Integer.parseInt(parts[1]), 0));
+        }
+    }
+
     /** Adds a network given by an administrator. */
     CimObject added(CimObject given) {
         CimObject added = network("0.0.0.0", 0, 0).takeFrom(given.copy().without("InstanceID"));

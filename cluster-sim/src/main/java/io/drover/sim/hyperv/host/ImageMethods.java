@@ -25,7 +25,7 @@ final class ImageMethods {
     private static final int DIFFERENCING = 4;
     private static final int VHDX = 3;
     private static final long NETWORK_NAME_DELETED = 0x80070040L;
-    private static final long ACCESS_DENIED = 0x80070005L;
+    static final long ACCESS_DENIED = 0x80070005L;
     private static final long FILE_EXISTS = 0x80070050L;
     private static final long SIZE_MIN = 3L << 20;
     private static final long SIZE = 32L << 30;

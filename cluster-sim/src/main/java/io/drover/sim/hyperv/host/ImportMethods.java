@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.WmiPath;
 import io.drover.sim.hyperv.schema.Schema;
+import io.drover.sim.hyperv.storage.SharedStorage;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -79,6 +80,10 @@ final class ImportMethods {
     }
 
     private Optional<MsvmError> problem(String path, boolean isNew) {
+        if (host.has(Misbehaviour.SHARES_DENIED) && SharedStorage.isShared(path)) {
+            return Optional.of(MsvmError.of(
+                    "20413", ImageMethods.ACCESS_DENIED, "The configuration at '" + path + "': access is denied"));
+        }
         boolean isStorageGone = host.misbehaviours().has(Misbehaviour.STORAGE_GONE);
         Optional<Vm> vm = isStorageGone ? Optional.empty() : vmIn(host, path);
         if (vm.isEmpty()) {

@@ -79,7 +79,8 @@ final class MigrationChecks {
         boolean isAuthenticated = source.misbehaviours().has(Misbehaviour.WORKGROUP)
                 ? Stream.of(source, target)
                         .allMatch(each -> each.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE))
-                : source.settings.migration.number("AuthenticationType") == 1;
+                : source.settings.migration.number("AuthenticationType") == 1
+                        && !source.has(Misbehaviour.DELEGATION_MISSING);
         if (!isAuthenticated) {
             add("21501", MsvmError.NO_CREDENTIALS, "no credentials are available in the security package");
         }
@@ -87,7 +88,7 @@ final class MigrationChecks {
         List<String> given = request.settings().texts("DestinationIPAddressList");
         boolean isReachable =
                 given.isEmpty() ? !listeners.isEmpty() : given.stream().anyMatch(listeners::contains);
-        if (target.settings.isMigrationOn() && !isReachable) {
+        if (target.settings.isMigrationOn() && (!isReachable || target.has(Misbehaviour.MIGRATION_PORT_CLOSED))) {
             add(
                     "21501",
                     MsvmError.CONNECTION_TIMED_OUT,
