@@ -6,6 +6,7 @@ import io.drover.cli.shell.Durations;
 import io.drover.model.EventKind;
 import io.drover.model.LeaseTerms;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.Words;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
@@ -52,6 +53,7 @@ final class FailoverBench extends Bench {
     private static final int REAL_MOST = 200;
     private static final long MEMORY = 8L << 20;
     private static final Duration CALL = Duration.ofMillis(50);
+    private static final Duration REDFISH_CALL = Duration.ofMillis(300);
     private static final Duration CALL_MAX = Duration.ofSeconds(1);
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration PAUSE = Duration.ofMillis(5);
@@ -62,7 +64,8 @@ final class FailoverBench extends Bench {
 
     private enum Fencing {
         NONE,
-        IPMI
+        IPMI,
+        REDFISH
     }
 
     private enum Crash {
@@ -108,14 +111,15 @@ final class FailoverBench extends Bench {
             names = "--delay",
             paramLabel = "TIME",
             converter = Durations.class,
-            description = "What emulated Hyper-V hosts add to each call, up to 1s. Default: 50ms.")
+            description =
+                    "What emulated Hyper-V hosts or Redfish controllers add to each call, up to 1s. Default: 50ms and 300ms.")
     private @Nullable Duration delay;
 
     @Option(
             names = "--fencing",
             defaultValue = "none",
             description = "none: death is proved by leases alone; ipmi: each host has a controller (ipmi_sim, driven by"
-                    + " fence_ipmilan), needs root. Default: none.")
+                    + " fence_ipmilan); redfish: an emulated controller. Both need root. Default: none.")
     private Fencing fencing = Fencing.NONE;
 
     @Option(
@@ -129,7 +133,7 @@ final class FailoverBench extends Bench {
             names = "--crash",
             defaultValue = "system",
             description = "system: everything that the host executes ends at once, its controller still says on;"
-                    + " power: the host loses its power, and its controller says off; needs --fencing ipmi."
+                    + " power: the host loses its power, and its controller says off; needs --fencing."
                     + " Default: system.")
     private Crash crash = Crash.SYSTEM;
 
@@ -165,15 +169,19 @@ final class FailoverBench extends Bench {
         int runs = Objects.requireNonNullElse(wantedRuns, guests == Guests.HYPERV ? 1 : RUNS);
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 1_000, "--vms", vms, "1 to 1000");
-        require(crash == Crash.SYSTEM || fencing == Fencing.IPMI, "--crash", "power", "system without --fencing ipmi");
+        require(crash == Crash.SYSTEM || fencing != Fencing.NONE, "--crash", "power", "system without --fencing");
         if (guests == Guests.HYPERV) {
             new HypervFailover(hypervSetup(), out(), figures).measure(folder, runs);
             return;
         }
-        require(delay == null, "--delay", "given", "only with --hypervisor hyperv-emulated");
+        require(
+                delay == null || fencing == Fencing.REDFISH,
+                "--delay",
+                "given",
+                "only with --hypervisor hyperv-emulated or --fencing redfish");
         boolean maySimulate = !tls && fencing == Fencing.NONE && victim == Victim.OTHER;
         if (guests == Guests.SIM || (guests == null && vms > REAL_USUALLY && maySimulate)) {
-            require(fencing == Fencing.NONE, "--fencing", "ipmi", "none with simulated guests");
+            require(fencing == Fencing.NONE, "--fencing", Words.of(fencing), "none with simulated guests");
             require(
                     victim == Victim.OTHER,
                     "--victim",
@@ -187,16 +195,25 @@ final class FailoverBench extends Bench {
         require(vms <= REAL_MOST, "--vms", vms, "1 to " + REAL_MOST + " with real guests");
         Optional<String> hindrance = isLoopback ? Optional.of("--loopback") : LabSetup.namespaceHindrance();
         boolean isNamespaced = hindrance.isEmpty();
+        require(
+                fencing == Fencing.NONE || isNamespaced,
+                "--fencing",
+                Words.of(fencing),
+                "none: " + hindrance.orElse(""));
         if (fencing == Fencing.IPMI) {
-            require(isNamespaced, "--fencing", "ipmi", "none: " + hindrance.orElse(""));
             LabSetup.deviceHindrance().ifPresent(why -> require(false, "--fencing", "ipmi", "none: " + why));
         }
-        Set<Integer> devices = fencing == Fencing.IPMI ? Set.of(1, 2, 3) : Set.of();
+        Set<Integer> devices = fencing == Fencing.NONE ? Set.of() : Set.of(1, 2, 3);
         Path root = Files.createDirectories(folder.resolve("lab"));
         // All guests must fit on the two survivors, and on the one host before it dies.
         long memoryMiB = (vms + 1) * 2L * (MEMORY >> 20);
-        LabCluster.Layout layout =
-                new LabCluster.Layout(Collections.nCopies(NODES, memoryMiB), NODES, isNamespaced, devices);
+        LabCluster.Layout layout = new LabCluster.Layout(
+                Collections.nCopies(NODES, memoryMiB),
+                NODES,
+                isNamespaced,
+                devices,
+                Optional.of(Objects.requireNonNullElse(delay, REDFISH_CALL))
+                        .filter(unused -> fencing == Fencing.REDFISH));
         try (LabCluster lab = LabCluster.withDefaults(root, layout);
                 GuestLedger ledger = new GuestLedger(root)) {
             if (tls) {
@@ -408,7 +425,7 @@ final class FailoverBench extends Bench {
                         "%d hosts in %s, fencing %s, %d guests on the host that %s%n",
                         NODES,
                         isNamespaced ? "network namespaces" : "one, on loopback",
-                        fencing == Fencing.NONE ? "by leases alone" : "by IPMI",
+                        fencing == Fencing.NONE ? "by leases alone" : "by " + fencing,
                         vms,
                         crash == Crash.SYSTEM ? "crashes" : "loses its power");
         print("another host than the coordinator's dies", ofOthers);

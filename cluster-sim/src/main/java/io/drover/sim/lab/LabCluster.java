@@ -70,8 +70,18 @@ public final class LabCluster implements AutoCloseable {
      * @param servers how many nodes, from the first, run a ZooKeeper server
      * @param isNamespaced whether each node has its own network (see {@link LabNetwork}) instead of sharing loopback
      * @param devices 1-based numbers of the nodes with a fencing device; requires namespaces
+     * @param redfishDelay how long each request to a device takes, if they speak Redfish; empty for IPMI
      */
-    public record Layout(List<Long> memoryMiB, int servers, boolean isNamespaced, Set<Integer> devices) {
+    public record Layout(
+            List<Long> memoryMiB,
+            int servers,
+            boolean isNamespaced,
+            Set<Integer> devices,
+            Optional<Duration> redfishDelay) {
+        public Layout(List<Long> memoryMiB, int servers, boolean isNamespaced, Set<Integer> devices) {
+            this(memoryMiB, servers, isNamespaced, devices, Optional.empty());
+        }
+
         public Layout {
             memoryMiB = List.copyOf(memoryMiB);
             devices = Set.copyOf(devices);

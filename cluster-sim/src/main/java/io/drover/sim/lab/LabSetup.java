@@ -83,7 +83,14 @@ public final class LabSetup {
             throw new IllegalStateException("fencing devices need network namespaces");
         }
         Path folder = Files.createDirectories(root.resolve("power").resolve(node.name()));
-        return PowerSwitch.start(folder, node.site().namespace().orElseThrow(), network.gateway());
+        String namespace = node.site().namespace().orElseThrow();
+        return layout.redfishDelay().isPresent()
+                ? new RedfishSwitch(
+                        folder,
+                        namespace,
+                        network.gateway(),
+                        layout.redfishDelay().get())
+                : IpmiSwitch.start(folder, namespace, network.gateway());
     }
 
     private String fencing() {
@@ -102,6 +109,6 @@ public final class LabSetup {
 
     /** Returns why this machine cannot run fencing devices; empty if it can. */
     public static Optional<String> deviceHindrance() {
-        return PowerSwitch.hindrance();
+        return IpmiSwitch.hindrance();
     }
 }
