@@ -43,7 +43,8 @@ function Initialize-RootKey {
     [CmdletBinding(SupportsShouldProcess)]
     param()
 
-    $keys = @(Get-KdsRootKey)
+    # The cmdlet gives its keys as one list, which may be empty.
+    $keys = @(Get-KdsRootKey | ForEach-Object { $_ } | Where-Object { $_ })
     $isAlone = @(Get-ADDomainController -Filter '*').Count -eq 1
     if (@($keys | Where-Object { $_.EffectiveTime -le (Get-Date) - $keyDelay }).Count -gt 0) {
         return
@@ -89,5 +90,6 @@ $delegation = Invoke-Drover -Argument $arguments -Failure 'Nothing was changed'
 & ([scriptblock]::Create($delegation -join "`n"))
 Initialize-Account -Computer $computers
 if (-not $WhatIfPreference) {
-    Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')"
+    $witness = if ($Hosts.Count -eq 2) { " -WitnessHost $(@($FileServer + 'A-THIRD-MACHINE')[0])" }
+    Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')$witness"
 }

@@ -1,6 +1,6 @@
 <#
 .SYNOPSIS
-Makes this Hyper-V host a node of a new cluster (-Cluster) or of an existing one (-Join), and verifies it.
+Makes this machine a node of a new cluster (-Cluster) or of an existing one (-Join), and verifies it.
 
 .DESCRIPTION
 Safe to run again: anything already set up stays that way. In order, the script:
@@ -9,15 +9,19 @@ Safe to run again: anything already set up stays that way. In order, the script:
  2  says what it will change, and asks
  3  sets WinRM to start automatically, and creates an HTTPS listener
  4  lets the account log on as a service and adds it to the local group given by -Group
- 5  opens the firewall for Drover, WinRM over HTTPS and live migration, and enables live migrations with Kerberos
- 6  restricts ProgramData\Drover to SYSTEM, Administrators and the account, and writes the configuration and keys there
- 7  installs or updates the drover-agent service, puts drover on the PATH and its module on the PSModulePath, and lets
-    WMI read Hyper-V's event log
- 8  keeps the host from sleeping, starts the service, waits until the node is up, and verifies the host
- 9  prints the command for each of -OtherHosts
+ 5  enables live migrations with Kerberos in -MigrationNetwork, and gives the account and the hosts rights on -Share
+ 6  has the host drained before it shuts down, and lets WMI read Hyper-V's event log
+ 7  opens the firewall for Drover, WinRM over HTTPS and live migration
+ 8  restricts ProgramData\Drover to SYSTEM, Administrators and the account, and writes the configuration and keys there
+ 9  installs or updates the drover-agent service, and puts drover on the PATH and its module on the PSModulePath
+10  keeps the machine from sleeping, and reads every change back
+11  starts the service, waits until the node is up, and prints the command for -OtherHosts and -WitnessHost
+12  has the agents verify this host and its moves to and from the others, and offers a rehearsal
+
+A witness needs no Hyper-V and no domain. It gets only the steps 2 and 7 to 11.
 
 Without -Cluster and -Join it installs the service for a configuration that you have written. It then does not ask,
-leaves out steps 8 and 9, and starts the service only with -Start. -WhatIf changes nothing.
+leaves sleep alone, ends after step 10, and starts the service only with -Start. -WhatIf changes nothing.
 
 A workgroup host needs -ClientCertificateIssuer and -ClientCertificateSubject. WinRM then maps the agent's client
 certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos, so live migration is
@@ -28,6 +32,20 @@ The name of a new cluster, of which this host is the first node.
 
 .PARAMETER Join
 The token for this host, as the first host's installation or "drover node token" has printed it.
+
+.PARAMETER Witness
+With -Join: this machine only votes, and runs no VMs. Its service runs as LocalService.
+
+.PARAMETER WitnessHost
+The fully qualified name of the witness, which two hosts need: any third machine, such as the file server.
+
+.PARAMETER MigrationNetwork
+The subnets in which VMs arrive, such as 10.20.0.0/24. Default: those that Hyper-V has, or else the one with the default
+gateway. Hyper-V does not encrypt migrations.
+
+.PARAMETER Share
+The shares that hold the VMs, such as \\fs\vms. The account and the hosts' computer accounts get full control of each,
+and of its folder. You must be an administrator of its server. Default: the shares of this host's VMs.
 
 .PARAMETER Force
 Does not ask.
@@ -62,8 +80,8 @@ WinRM and WMI rights, which this script does not grant.
 Drover's TCP ports on this host, as configured in grpc, advertisedHttp and zookeeper.embedded.
 
 .PARAMETER RemoteAddress
-Allowed sources of Drover, WinRM and migration traffic: addresses, subnets or LocalSubnet. The rules apply to the
-firewall's domain profile, or to the private profile in a workgroup.
+Allowed sources of Drover, WinRM and migration traffic: addresses, subnets or LocalSubnet. The rules apply to all of the
+firewall's profiles. Default: LocalSubnet, and the addresses of -OtherHosts and -WitnessHost.
 
 .PARAMETER OtherHosts
 Fully qualified names of the other hosts. Their delegation is checked, and with -Cluster each gets its command.
@@ -89,13 +107,17 @@ param(
     [ValidatePattern('^[^*\s]+$')] [string] $ClientCertificateSubject,
     [ValidateSet('Administrators', 'HyperVAdministrators')] [string] $Group = 'Administrators',
     [ValidateRange(1, 65535)] [int[]] $Ports = @(7443, 7480, 2181, 2888, 3888),
-    [string[]] $RemoteAddress = @('LocalSubnet'),
+    [string[]] $RemoteAddress = @(),
     [string[]] $OtherHosts = @(),
     [string] $JavaHome,
     [switch] $Start,
     [ValidatePattern('^[\w.-]+$')] [string] $Cluster,
     [ValidatePattern('^[\w.@:\[\]-]+$')] [string] $Join,
-    [switch] $Force
+    [switch] $Force,
+    [switch] $Witness,
+    [ValidatePattern('^[\w.-]+$')] [string] $WitnessHost,
+    [ValidatePattern('^[\d.]+/\d+$|^[\da-f:]+/\d+$')] [string[]] $MigrationNetwork = @(),
+    [ValidatePattern('^\\\\[\w.-]+\\[^\\]+$')] [string[]] $Share = @()
 )
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
@@ -105,30 +127,45 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Delegation.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Checks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Migration.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Account.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Service.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Node.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.ReadBack.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Launcher.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
 
 if ($Cluster -and $Join) {
     throw 'Give -Cluster on the first host, and -Join on each other one, but not both.'
+} elseif ($Cluster -and $Witness) {
+    throw 'A witness joins a cluster. On the first host, name it with -WitnessHost, and run the line that is printed for it.'
 }
 $makesNode = $Cluster -or $Join
 Assert-System
 $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $isInDomain = $computer.PartOfDomain
-Assert-Login
 $fullName = Get-FullName
 if (-not $ServiceAccount) {
     $ServiceAccount = Get-DefaultAccount
 }
+if (-not $Witness) {
+    Assert-Login
+}
 $accountSid = Get-AccountSid
 Assert-Password -Sid $accountSid
+$allowed = @(if ($RemoteAddress.Count -gt 0) { $RemoteAddress } else { Get-PeerAddress })
 Assert-RemoteAddress
-$thumbprint = if ($CertificateThumbprint) { $CertificateThumbprint } else { Find-Certificate -FullName $fullName }
-if ($thumbprint) {
-    Assert-Certificate -Thumbprint $thumbprint -FullName $fullName
+$thumbprint, $subnets, $shares = $null, @(), @()
+if (-not $Witness) {
+    $thumbprint = if ($CertificateThumbprint) { $CertificateThumbprint } else { Find-Certificate -FullName $fullName }
+    if ($thumbprint) {
+        Assert-Certificate -Thumbprint $thumbprint -FullName $fullName
+    }
+    if ($isInDomain) {
+        $subnets = @(Get-WantedNetwork)
+        $shares = @(if ($Share.Count -gt 0) { $Share } elseif ($makesNode) { Get-UsedShare })
+    }
 }
 if (-not $ConfigPath) {
     $ConfigPath = Join-Path -Path $dataFolder -ChildPath 'agent.yaml'
@@ -149,32 +186,40 @@ if ($makesNode) {
 }
 
 try {
-    Enable-WinRm
-    if (-not $thumbprint) {
-        $thumbprint = New-HostCertificate -FullName $fullName
+    if (-not $Witness) {
+        Enable-WinRm
+        if (-not $thumbprint) {
+            $thumbprint = New-HostCertificate -FullName $fullName
+        }
+        Set-Listener -Thumbprint $thumbprint -FullName $fullName
+        Grant-ServiceLogon -Sid $accountSid
+        Add-ToGroup -Sid $accountSid
+        if ($isInDomain) {
+            Set-Migration
+            Add-MigrationNetwork
+            Grant-Share
+        } else {
+            Set-CertificateLogin
+        }
+        Set-ShutdownScript -Config $ConfigPath
+        Register-HypervLog
+        Set-FirewallRule -Name $firewallRules.WinRm -DisplayName 'Drover: WinRM by HTTPS' -LocalPort 5986
+        Set-FirewallRule -Name $firewallRules.Migration -DisplayName 'Drover: live migrations' -LocalPort 6600
     }
-    Set-Listener -Thumbprint $thumbprint -FullName $fullName
-    if (-not $isInDomain) {
-        Set-CertificateLogin
-    }
-    Grant-ServiceLogon -Sid $accountSid
-    Add-ToGroup -Sid $accountSid
     Set-FirewallRule -Name $firewallRules.Agent -DisplayName 'Drover' -LocalPort $Ports
-    Set-FirewallRule -Name $firewallRules.WinRm -DisplayName 'Drover: WinRM by HTTPS' -LocalPort 5986
-    Set-FirewallRule -Name $firewallRules.Migration -DisplayName 'Drover: live migrations' -LocalPort 6600
-    if ($isInDomain) {
-        Set-Migration
-    }
     # The keys inherit this, so it comes first.
     Protect-DataFolder -Sid $accountSid
     if ($makesNode) {
         Write-Node
+        Disable-Sleep
     }
-    Register-HypervLog
     Register-EventSource
     Install-AgentService -Sid $accountSid
     Set-SearchPath -IsWanted $true
-    if ($OtherHosts.Count -gt 0 -and $isInDomain) {
+    if (-not $WhatIfPreference) {
+        Assert-Installed
+    }
+    if ($OtherHosts.Count -gt 0 -and $isInDomain -and -not $Witness) {
         Test-Delegation -FullName $fullName
     }
     if ($makesNode) {

@@ -1,11 +1,12 @@
 <#
 .SYNOPSIS
-Removes Drover's service, firewall rules and entries in the PATH from this host. Data stays unless -RemoveData is given.
+Removes Drover's service, firewall rules, shutdown script and entries in the PATH from this host, and gives its VMs their
+automatic start and recovery actions back. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
 The agent's guard outlives the service, and would pause protected VMs. So while any runs here, the script starts the
 service again and removes nothing. Drain the host first (drover node drain), or disarm the cluster (drover disarm).
-The WinRM listener and its certificate, live migration, log and power settings and account rights stay,
+The WinRM listener and its certificate, live migration, log and power settings and all rights stay,
 because other programs may now rely on them.
 Safe to run again. Asks before each step, unless given -Confirm:$false.
 
@@ -25,6 +26,8 @@ $ErrorActionPreference = 'Stop'
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Uninstall.Vms.ps1')
 
 # A guard keeps its lock file open. Without protected VMs, it ends with the agent. The wait is short, because the agent
 # may have to return within its minute.
@@ -73,6 +76,10 @@ foreach ($rule in $firewallRules.Values) {
         $PSCmdlet.ShouldProcess("firewall rule $rule", 'remove')) {
         Remove-NetFirewallRule -Name $rule
     }
+}
+Set-ShutdownScript
+if ($null -ne (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
+    Restore-AutomaticAction
 }
 Set-SearchPath -IsWanted $false
 if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {

@@ -3,49 +3,66 @@
 # Use well-known SIDs because Windows localizes group names.
 $groupSids = @{ Administrators = 'S-1-5-32-544'; HyperVAdministrators = 'S-1-5-32-578' }
 
+# Calls secedit with a folder for its files. Returns what the script block returns.
+function Use-Secedit {
+    param([scriptblock] $Action)
+
+    $folder = Join-Path -Path ([System.IO.Path]::GetTempPath()) -ChildPath ([System.Guid]::NewGuid().ToString())
+    New-Item -Path $folder -ItemType 'Directory' | Out-Null
+    try {
+        & $Action (Join-Path -Path $env:SystemRoot -ChildPath 'System32\secedit.exe') $folder
+    } finally {
+        Remove-Item -LiteralPath $folder -Recurse -Force
+    }
+}
+
+function Get-ServiceLogonHolder {
+    Use-Secedit -Action {
+        param([string] $Secedit, [string] $Folder)
+
+        $exported = Join-Path -Path $Folder -ChildPath 'now.inf'
+        # Without /db, secedit reads the system's own database. A new one would not list the present holders.
+        & $Secedit '/export' '/cfg' $exported '/areas' 'USER_RIGHTS' | Out-Null
+        if ($LASTEXITCODE -ne 0) {
+            throw "Could not read user rights (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."
+        }
+        Get-Content -LiteralPath $exported | Where-Object { $_ -match '^SeServiceLogonRight\s*=' } |
+            ForEach-Object { ($_ -split '=', 2)[1].Trim() -split '\s*,\s*' } | Where-Object { $_ }
+    }
+}
+
+# Secedit lists a local account by its name.
+function Test-ServiceLogon {
+    param([string] $Sid)
+
+    [bool] (Get-ServiceLogonHolder | Where-Object { $_ -in "*$Sid", $ServiceAccount, $ServiceAccount.Split('\')[1] })
+}
+
 function Grant-ServiceLogon {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Sid)
 
-    $folder = Join-Path -Path ([System.IO.Path]::GetTempPath()) -ChildPath ([System.Guid]::NewGuid().ToString())
-    $secedit = Join-Path -Path $env:SystemRoot -ChildPath 'System32\secedit.exe'
-    if (-not $PSCmdlet.ShouldProcess($ServiceAccount, 'grant the right to log on as a service')) {
+    if (-not $PSCmdlet.ShouldProcess($ServiceAccount, 'grant the right to log on as a service') -or (Test-ServiceLogon -Sid $Sid)) {
         return
     }
-    New-Item -Path $folder -ItemType 'Directory' | Out-Null
-    try {
-        $exported = Join-Path -Path $folder -ChildPath 'now.inf'
-        # Without /db, secedit reads the system's own database. A new one would not list the present holders.
-        & $secedit '/export' '/cfg' $exported '/areas' 'USER_RIGHTS' | Out-Null
-        if ($LASTEXITCODE -ne 0) {
-            throw "Could not read user rights (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."
-        }
-        $line = @(Get-Content -LiteralPath $exported | Where-Object { $_ -match '^SeServiceLogonRight\s*=' })
-        $holders = @()
-        if ($line.Count -gt 0) {
-            $holders = @(($line[0] -split '=', 2)[1].Trim() -split '\s*,\s*' | Where-Object { $_ })
-        }
-        if ("*$Sid" -in $holders) {
-            return
-        }
-        $wanted = Join-Path -Path $folder -ChildPath 'wanted.inf'
-        $text = @(
-            '[Unicode]'
-            'Unicode=yes'
-            '[Version]'
-            'signature="$CHICAGO$"'
-            'Revision=1'
-            '[Privilege Rights]'
-            "SeServiceLogonRight = $(($holders + "*$Sid") -join ',')"
-        )
+    $text = @(
+        '[Unicode]'
+        'Unicode=yes'
+        '[Version]'
+        'signature="$CHICAGO$"'
+        'Revision=1'
+        '[Privilege Rights]'
+        "SeServiceLogonRight = $((@(Get-ServiceLogonHolder) + "*$Sid") -join ',')"
+    )
+    Use-Secedit -Action {
+        param([string] $Secedit, [string] $Folder)
+
+        $wanted = Join-Path -Path $Folder -ChildPath 'wanted.inf'
         Set-Content -LiteralPath $wanted -Value $text -Encoding 'Unicode'
-        $database = Join-Path -Path $folder -ChildPath 'rights.sdb'
-        & $secedit '/configure' '/db' $database '/cfg' $wanted '/areas' 'USER_RIGHTS' | Out-Null
+        & $Secedit '/configure' '/db' (Join-Path -Path $Folder -ChildPath 'rights.sdb') '/cfg' $wanted '/areas' 'USER_RIGHTS' | Out-Null
         if ($LASTEXITCODE -ne 0) {
             throw "Could not grant the logon right (secedit exited with $LASTEXITCODE). Grant $ServiceAccount 'Log on as a service' by policy."
         }
-    } finally {
-        Remove-Item -LiteralPath $folder -Recurse -Force
     }
 }
 

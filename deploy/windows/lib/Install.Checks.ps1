@@ -1,5 +1,7 @@
 # Part of Install-Drover.ps1: read-only checks of the host, account, addresses, certificate, Java and delegation.
 
+$localService = 'NT AUTHORITY\LocalService'
+
 function Get-FullName {
     $name = $computer.DNSHostName
     if ($isInDomain) {
@@ -36,8 +38,11 @@ function Assert-System {
     if ([version] $windows.Version -lt [version] '10.0.14393') {
         throw "Windows $($windows.Version) is too old. Drover needs Windows Server 2016 (10.0.14393) or newer."
     }
+    if ($Witness) {
+        return
+    }
     if ($null -eq (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
-        throw 'The Hyper-V role is missing (no vmms service). Install it (Install-WindowsFeature Hyper-V -IncludeManagementTools -Restart), then run this script again.'
+        throw 'The Hyper-V role is missing (no vmms service). Install it (Install-WindowsFeature Hyper-V -IncludeManagementTools -Restart), then run this script again. A witness needs none: add -Witness.'
     }
     if ($null -eq (Get-Command -Name 'Get-VMHost' -ErrorAction SilentlyContinue)) {
         throw 'The Hyper-V PowerShell module is missing. Install it (Install-WindowsFeature Hyper-V-PowerShell), then run this script again.'
@@ -46,11 +51,18 @@ function Assert-System {
 
 # A local administrator's own domain is the computer.
 function Get-DefaultAccount {
+    if ($Witness) {
+        return $localService
+    }
     $domain = if ($env:USERDOMAIN -ne $env:COMPUTERNAME) { $env:USERDOMAIN } else { $computer.Domain }
     "$domain\drover`$"
 }
 
 function Get-AccountSid {
+    # Services know this name in every language, but the lookup of accounts may not.
+    if ($ServiceAccount -eq $localService) {
+        return 'S-1-5-19'
+    }
     try {
         $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
         $account.Translate([System.Security.Principal.SecurityIdentifier]).Value
@@ -69,15 +81,28 @@ function Assert-Password {
     }
 }
 
+# A witness, or a host in another room, may be in another subnet.
+function Get-PeerAddress {
+    'LocalSubnet'
+    foreach ($name in @($OtherHosts + $WitnessHost | Where-Object { $_ })) {
+        try {
+            [System.Net.Dns]::GetHostAddresses($name) | ForEach-Object { "$_" -replace '%.*' }
+        } catch {
+            Write-Warning "The address of $name is not known, so the firewall lets it in only from a local subnet."
+        }
+    }
+}
+
 function Assert-RemoteAddress {
     $keywords = 'Any|LocalSubnet|DNS|DHCP|WINS|DefaultGateway|Internet|Intranet|IntranetRemoteAccess|PlayToDevice'
-    $wrong = @($RemoteAddress -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
+    $wrong = @($allowed -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
     if ($wrong.Count -gt 0) {
         throw "The firewall does not accept $($wrong -join ', '). Give -RemoteAddress addresses, subnets, ranges or LocalSubnet, not host names."
     }
 }
 
 # Returns the thumbprint of the certificate for WinRM that lasts longest, if the host has any that it trusts.
+# The agent warns of one that ends within 30 days.
 function Find-Certificate {
     param([string] $FullName)
 
@@ -87,7 +112,7 @@ function Find-Certificate {
         } catch {
             continue
         }
-        if ($certificate.Verify()) {
+        if ($certificate.NotAfter -gt (Get-Date).AddDays(60) -and $certificate.Verify()) {
             return $certificate.Thumbprint
         }
     }

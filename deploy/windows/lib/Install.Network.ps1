@@ -1,4 +1,4 @@
-# Part of Install-Drover.ps1: configures WinRM, the firewall and live migration.
+# Part of Install-Drover.ps1: configures WinRM and the firewall.
 
 # WinRM's settings can be read only while it is running.
 function Enable-WinRm {
@@ -65,6 +65,13 @@ function New-HostCertificate {
     $certificate.Thumbprint
 }
 
+function Get-Listener {
+    foreach ($listener in @(Get-ChildItem -Path 'WSMan:\localhost\Listener' | Where-Object { $_.Keys -contains 'Transport=HTTPS' })) {
+        $path = "WSMan:\localhost\Listener\$($listener.Name)"
+        @{ Path = $path; Thumbprint = (Get-Item -Path "$path\CertificateThumbprint").Value -replace '\s', '' }
+    }
+}
+
 function Set-Listener {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Thumbprint, [string] $FullName)
@@ -73,16 +80,9 @@ function Set-Listener {
     if (-not $PSCmdlet.ShouldProcess("WinRM listener for HTTPS, $FullName", "use certificate $Thumbprint")) {
         return
     }
-    $isListening = $false
-    foreach ($listener in @(Get-ChildItem -Path 'WSMan:\localhost\Listener' | Where-Object { $_.Keys -contains 'Transport=HTTPS' })) {
-        $path = "WSMan:\localhost\Listener\$($listener.Name)"
-        if (((Get-Item -Path "$path\CertificateThumbprint").Value -replace '\s', '') -eq $Thumbprint) {
-            $isListening = $true
-        } else {
-            Remove-Item -Path $path -Recurse
-        }
-    }
-    if (-not $isListening) {
+    $listeners = @(Get-Listener)
+    $listeners | Where-Object { $_.Thumbprint -ne $Thumbprint } | ForEach-Object { Remove-Item -Path $_.Path -Recurse }
+    if (-not ($listeners | Where-Object { $_.Thumbprint -eq $Thumbprint })) {
         $parameters = @{
             Path                  = 'WSMan:\localhost\Listener'
             Transport             = 'HTTPS'
@@ -99,7 +99,7 @@ function Set-FirewallRule {
     [CmdletBinding(SupportsShouldProcess)]
     param([string] $Name, [string] $DisplayName, [int[]] $LocalPort)
 
-    if (-not $PSCmdlet.ShouldProcess("firewall rule $Name", "allow TCP $($LocalPort -join ', ') from $($RemoteAddress -join ', ')")) {
+    if (-not $PSCmdlet.ShouldProcess("firewall rule $Name", "allow TCP $($LocalPort -join ', ') from $($allowed -join ', ')")) {
         return
     }
     $rule = @{
@@ -109,27 +109,14 @@ function Set-FirewallRule {
         Action        = 'Allow'
         Protocol      = 'TCP'
         LocalPort     = @($LocalPort | ForEach-Object { "$_" })
-        RemoteAddress = $RemoteAddress
-        Profile       = if ($isInDomain) { 'Domain' } else { 'Private' }
+        RemoteAddress = $allowed
+        # An adapter has the domain's profile only if a controller answered there when it last connected.
+        Profile       = 'Any'
     }
     # Change an existing rule in place, so that the ports of a running agent never close.
     if ($null -eq (Get-NetFirewallRule -Name $Name -ErrorAction SilentlyContinue)) {
         New-NetFirewallRule @rule -DisplayName $DisplayName -Group 'Drover' | Out-Null
     } else {
         Set-NetFirewallRule @rule
-    }
-}
-
-function Set-Migration {
-    [CmdletBinding(SupportsShouldProcess)]
-    param()
-
-    $vmHost = Get-VMHost
-    if (-not $vmHost.VirtualMachineMigrationEnabled -and $PSCmdlet.ShouldProcess('Hyper-V', 'enable live migrations')) {
-        Enable-VMMigration
-    }
-    if ($vmHost.VirtualMachineMigrationAuthenticationType.ToString() -ne 'Kerberos' -and
-        $PSCmdlet.ShouldProcess('Hyper-V', 'authenticate live migrations with Kerberos')) {
-        Set-VMHost -VirtualMachineMigrationAuthenticationType 'Kerberos'
     }
 }

@@ -6,15 +6,19 @@ function Invoke-Setup {
 
     $command = if ($Cluster) { 'cluster', 'create', $Cluster, '--node', ($fullName -split '\.')[0] } else { 'node', 'join', $Join }
     $data = Join-Path -Path $dataFolder -ChildPath 'data'
-    $common = '--address', $fullName, '--hypervisor', 'hyperv', '--ports', """$($Ports -join ',')""", '--config', """$ConfigPath""", '--data', """$data"""
+    $command += if ($Witness) { '--witness' } else { '--hypervisor', 'hyperv' }
+    $common = '--address', $fullName, '--ports', """$($Ports -join ',')""", '--config', """$ConfigPath""", '--data', """$data"""
     Invoke-Drover -Argument ($command + $common + '--yes' + $Option) -JavaHome $JavaHome -Failure $Failure
 }
 
 function Assert-Node {
-    if (-not $isInDomain -and -not (Test-Path -LiteralPath $ConfigPath)) {
+    if (-not $isInDomain -and -not $Witness -and -not (Test-Path -LiteralPath $ConfigPath)) {
         throw 'In a workgroup the configuration needs the client certificate, so it is written first. See "Without a domain" in manual\docs\install.md.'
     }
     Invoke-Setup -Option '--dry-run' -Failure 'This host cannot become a node' | Out-Null
+    if ($Witness) {
+        return
+    }
     $records = Join-Path -Path ([System.IO.Path]::GetTempPath()) -ChildPath 'drover-test'
     Write-Output 'The smoke test reads this host and its VMs, and changes nothing.'
     & (Join-Path -Path $root -ChildPath 'windows\Test-DroverHost.ps1') -OutputFolder $records -Tests 'A', 'C'
@@ -24,17 +28,24 @@ function Assert-Node {
 function Confirm-Plan {
     param([bool] $HasCertificate)
 
+    $role = if ($Cluster) { "become the first node of $Cluster" } elseif ($Witness) { 'join the cluster as its witness' } else { 'join the cluster' }
     $plan = @(
-        "$fullName can $(if ($Cluster) { "become the first node of $Cluster" } else { 'join the cluster' }). This will:"
-        "  - let WinRM listen for HTTPS, with $(if ($HasCertificate) { "the host's certificate" } else { 'a new self-signed certificate' })"
-        "  - add $ServiceAccount to the local group $Group, and let it log on as a service"
-        "  - open the TCP ports $(($Ports + 5986 + 6600) -join ', ') to $($RemoteAddress -join ', ')"
-        '  - enable live migration with Kerberos, and turn sleep and hibernation off'
+        "$fullName can $role. This will:"
+        if (-not $Witness) {
+            "  - let WinRM listen for HTTPS, with $(if ($HasCertificate) { "the host's certificate" } else { 'a new self-signed certificate' })"
+            "  - add $ServiceAccount to the local group $Group, and let it log on as a service"
+            "  - enable live migration with Kerberos, in $(if ($subnets.Count -gt 0) { $subnets -join ', ' } else { "the host's migration networks" })"
+            $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
+            "  - move the VMs away before each shutdown, and let WMI read Hyper-V's event log"
+        }
+        "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986, 6600 })) -join ', ') to $($allowed -join ', ')"
         "  - keep the configuration, keys and logs in $dataFolder"
-        "  - install and start the service $serviceName, and put drover on the PATH"
-        "  - let WMI read Hyper-V's event log"
+        "  - install and start the service $serviceName, put drover on the PATH, and turn sleep off"
         '  - leave every VM as it is'
     )
+    if ($OtherHosts.Count -eq 1 -and -not $WitnessHost -and -not $Witness) {
+        Write-Warning 'Two hosts cannot tell a dead host from a broken cable: if one fails, the other may pause its own protected VMs and start none. Name any third machine, such as the file server, with -WitnessHost.'
+    }
     Write-Information -MessageData ($plan -join "`n") -InformationAction 'Continue'
     $Force -or $WhatIfPreference -or (Read-Host -Prompt 'Do it? [y/N]') -in 'y', 'yes'
 }
@@ -50,6 +61,12 @@ function Write-Node {
 
 # A host that wakes up would run its VMs for a moment, although they run elsewhere by then.
 function Disable-Sleep {
+    [CmdletBinding(SupportsShouldProcess)]
+    param()
+
+    if (-not $PSCmdlet.ShouldProcess('power plan', 'turn sleep and hibernation off')) {
+        return
+    }
     $powercfg = Join-Path -Path $env:SystemRoot -ChildPath 'System32\powercfg.exe'
     & $powercfg '/change' 'standby-timeout-ac' '0'
     $failed = $LASTEXITCODE -ne 0
@@ -63,17 +80,59 @@ function Start-Node {
     [CmdletBinding(SupportsShouldProcess)]
     param()
 
-    if (-not $PSCmdlet.ShouldProcess("service $serviceName", 'turn sleep off, start, and verify the host')) {
+    if (-not $PSCmdlet.ShouldProcess("service $serviceName", 'start, and verify the host')) {
         return
     }
-    Disable-Sleep
     Start-Service -Name $serviceName
     $status = ConvertFrom-Json -InputObject (-join (Invoke-Setup -Option '-o', 'json' -Failure "The node is not up; see $dataFolder\logs"))
-    Invoke-Drover -Argument 'host', 'verify', '--config', """$ConfigPath""" -JavaHome $JavaHome -Failure 'The node is up, but its VMs could not move'
-    Write-Output "$fullName is up and verified. The cluster $($status.cluster) has $($status.nodes.name -join ', ')."
-    foreach ($name in @($OtherHosts | ForEach-Object { ($_ -split '\.')[0] } | Where-Object { $_ -notin $status.nodes.name })) {
-        $token = Invoke-Drover -Argument 'node', 'token', $name, '--yes' -JavaHome $JavaHome -Failure "There is no token for $name"
-        $account = if ($ServiceAccount -ne (Get-DefaultAccount)) { " -ServiceAccount '$ServiceAccount'" }
-        Write-Output "On $name, within an hour: .\windows\Install-Drover.ps1 -Join '$token'$account"
+    Write-Output "$fullName is up. The cluster $($status.cluster) has $($status.nodes.name -join ', ')."
+    if ($Cluster) {
+        @($OtherHosts + $WitnessHost | Where-Object { $_ -and $_.Split('.')[0] -notin $status.nodes.name }) | ForEach-Object { Write-JoinCommand -Name $_ }
+    }
+    if (-not $Witness) {
+        $hosts = @($status.nodes | Where-Object { -not $_.witness } | ForEach-Object { $_.name })
+        $own = @($hosts | Where-Object { $_ -eq $fullName.Split('.')[0] })
+        $only = @($own | ForEach-Object { '--node', $_ })
+        Invoke-Drover -Argument (@('host', 'verify') + $only) -JavaHome $JavaHome -Failure 'The node is up, but VMs could not move'
+        Write-Output "The agents have verified $fullName."
+        if ($own.Count -eq 1 -and $hosts.Count -gt 1 -and $shares.Count -gt 0) {
+            Request-Rehearsal -Node @($hosts -ne $own[0])[0], $own[0]
+        }
+    }
+}
+
+# Each machine is told of the others, so that its firewall lets them in.
+function Write-JoinCommand {
+    param([string] $Name)
+
+    $short = $Name.Split('.')[0]
+    $token = Invoke-Drover -Argument 'node', 'token', $short, '--yes' -JavaHome $JavaHome -Failure "There is no token for $short"
+    $options = @(
+        "-Join '$token'"
+        "-OtherHosts $((@($fullName) + $OtherHosts -ne $Name) -join ', ')"
+        if ($RemoteAddress.Count -gt 0) { "-RemoteAddress $($RemoteAddress -join ', ')" }
+        if ($Name -eq $WitnessHost) {
+            '-Witness'
+        } else {
+            if ($WitnessHost) { "-WitnessHost $WitnessHost" }
+            if ($ServiceAccount -ne (Get-DefaultAccount)) { "-ServiceAccount '$ServiceAccount'" }
+            if ($MigrationNetwork.Count -gt 0) { "-MigrationNetwork $($MigrationNetwork -join ', ')" }
+            if ($shares.Count -gt 0) { "-Share '$($shares -join "', '")'" }
+        }
+    )
+    Write-Output "On $short, within an hour: .\windows\Install-Drover.ps1 $($options -join ' ')"
+    if ($Name -eq $WitnessHost) {
+        Write-Output "  or, if $short runs Linux: drover node join $token --witness"
+    }
+}
+
+function Request-Rehearsal {
+    param([string[]] $Node)
+
+    $command = @('host', 'rehearse') + $Node + '--folder', """$($shares[0])"""
+    if (-not $Force -and (Read-Host -Prompt "Rehearse a failover between $($Node -join ' and ') with scratch VMs now? [y/N]") -in 'y', 'yes') {
+        Invoke-Drover -Argument ($command + '--yes') -JavaHome $JavaHome -Failure 'The node is up, but its rehearsal has failed'
+    } else {
+        Write-Output "To rehearse a failover: drover $($command -join ' ')"
     }
 }

@@ -39,13 +39,14 @@ function Install-AgentService {
 }
 
 # WMI shows only the logs that have a key here. The agent tells a VM's crash from its shutdown by this one.
+$hypervLogKey = 'HKLM:\SYSTEM\CurrentControlSet\Services\EventLog\Microsoft-Windows-Hyper-V-VMMS-Admin'
+
 function Register-HypervLog {
     [CmdletBinding(SupportsShouldProcess)]
     param()
 
-    $key = 'HKLM:\SYSTEM\CurrentControlSet\Services\EventLog\Microsoft-Windows-Hyper-V-VMMS-Admin'
-    if (-not (Test-Path -LiteralPath $key) -and $PSCmdlet.ShouldProcess("Hyper-V's event log", 'show in WMI')) {
-        New-Item -Path $key | Out-Null
+    if (-not (Test-Path -LiteralPath $hypervLogKey) -and $PSCmdlet.ShouldProcess("Hyper-V's event log", 'show in WMI')) {
+        New-Item -Path $hypervLogKey | Out-Null
     }
 }
 
