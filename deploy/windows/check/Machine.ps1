@@ -1,5 +1,7 @@
 # Lays out a package and a fresh host in the folder $env:STAND_IN, for the functions of StandIn.ps1.
 
+. "$PSScriptRoot/Emulator.ps1"
+
 $package = "$env:STAND_IN/Program Files/drover"
 $data = "$env:STAND_IN/Program Data/Drover"
 $thumbprint = 'A' * 40
@@ -19,36 +21,42 @@ function New-Package {
         [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))
     }
     'drover.cmd', 'prunsrv.exe' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$package/bin/$_" }
-    'powercfg.exe', 'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
+    'gpupdate.exe', 'icacls.exe', 'powercfg.exe', 'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
     'Hyper-V', 'ActiveDirectory' | ForEach-Object { Set-Content "$env:STAND_IN/Modules/$_/$_.psm1" '' }
     $env:DROVER_BIN = (Resolve-Path "$scripts/../bin").Path
     $env:PSModulePath += ":$env:STAND_IN/Modules"
     $env:PATH += ":$env:STAND_IN/System32"
-    $env:SystemRoot = $env:TMPDIR = $env:STAND_IN
+    $env:TMPDIR = $env:STAND_IN
     $env:ProgramData = Split-Path -Path $data -Parent
     $env:COMPUTERNAME, $env:USERDOMAIN, $env:USERNAME = 'HV1', 'CORP', 'alice'
 }
 
 function Reset-Directory {
-    $global:directory = @{ Computers = @{}; Accounts = @{}; RootKeys = @(); Controllers = @('dc1') }
+    $global:directory = @{ Computers = @{}; Accounts = @{}; RootKeys = @(); Controllers = @('dc1'); ShareAccess = @{} }
+    $directory.Addresses = @{ 'hv1.corp.example' = '192.0.2.11'; 'hv2.corp.example' = '192.0.2.12'; 'hv3.corp.example' = '192.0.2.13'; 'fs.corp.example' = '203.0.113.9' }
+    [System.IO.File]::WriteAllText("$env:STAND_IN/folder-rights", '')
     foreach ($name in 'hv1', 'hv2', 'hv3') {
         $directory.Computers[$name] = @{ DistinguishedName = "CN=$name"; 'msDS-AllowedToDelegateTo' = @(); TrustedToAuthForDelegation = $false }
     }
 }
 
-function Reset-Machine {
+# The machine's programs keep their state in the folder $env:MACHINE, which is also its SystemRoot.
+function Reset-Machine([string] $Name = 'hv1') {
+    $env:MACHINE = $env:SystemRoot = "$env:STAND_IN/$Name"
+    if (Test-Path $env:MACHINE) { Remove-Item -LiteralPath $env:MACHINE -Recurse -Force }
+    $null = [System.IO.Directory]::CreateDirectory($env:MACHINE)
+    Copy-Item "$env:STAND_IN/System32" $env:MACHINE -Recurse
     $env:FAILING = $null
     $env:JAVA_HOME = 'C:\own'
     [EnvironmentStandIn]::Is64BitProcess = $true
-    'service', 'records/records.jsonl' | ForEach-Object { "$env:STAND_IN/$_" } | Where-Object { Test-Path $_ } |
-        ForEach-Object { Remove-Item -LiteralPath $_ }
+    "$env:STAND_IN/records/records.jsonl" | Where-Object { Test-Path $_ } | ForEach-Object { Remove-Item -LiteralPath $_ }
     'changes', 'drover' | ForEach-Object { [System.IO.File]::WriteAllText("$env:STAND_IN/$_", '') }
     $null = [System.IO.Directory]::CreateDirectory("$data/guard")
     Set-Content "$data/agent.yaml", "$data/guard/guard.lock" ''
-    Set-Content "$env:STAND_IN/rights.inf" '[Privilege Rights]', 'SeServiceLogonRight = *S-1-5-83-0' -Encoding Unicode
+    Set-Content "$env:MACHINE/rights.inf" '[Privilege Rights]', 'SeServiceLogonRight = *S-1-5-83-0' -Encoding Unicode
     $global:machine = @{
         Version      = '10.0.20348'
-        Computer     = @{ PartOfDomain = $true; DNSHostName = 'HV1'; Domain = 'corp.example' }
+        Computer     = @{ PartOfDomain = $true; DNSHostName = $Name.ToUpper(); Domain = 'corp.example' }
         Accounts     = @{
             'CORP\drover$' = 'S-1-5-21-1-2-3-4'; 'CORP\user' = 'S-1-5-21-1-2-3-5'; 'HV1\drover' = 'S-1-5-21-7-8-9-1'
             'NT AUTHORITY\NetworkService' = 'S-1-5-20'
@@ -78,7 +86,13 @@ function Reset-Machine {
         }
         VmId         = '11111111-2222-3333-4444-555555555555'
         Variables    = @{ Path = '%SystemRoot%;C:\Tools' }
-        Answer       = 'y'
+        Addresses    = @(
+            @{ IPAddress = '198.51.100.11'; PrefixLength = 25; InterfaceIndex = 3 }
+            @{ IPAddress = "192.0.2.1$($Name -replace '\D')"; PrefixLength = 24; InterfaceIndex = 7; HasGateway = $true }
+            @{ IPAddress = '169.254.7.7'; PrefixLength = 16; InterfaceIndex = 9 }
+            @{ IPAddress = '127.0.0.1'; PrefixLength = 8; InterfaceIndex = 1 }
+        )
+        Answer = 'y'; Rehearses = 'n'; IsDownloaded = $true; Networks = @(); Vms = @()
         Rules = @{}; Acls = @{}; EventSources = @{}; Registry = @{}; Members = @()
         Logon = $null; ChangeResult = 0; IsBusy = $false; IsPlanned = $false
     }

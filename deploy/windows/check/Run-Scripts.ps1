@@ -97,13 +97,13 @@ Test-Case 'the installer prepares a host in a domain' {
     Assert-Equal ($listener.HostName, $listener.CertificateThumbprint, $machine.WSMan.Count) "hv1.corp.example; $thumbprint; 2"
     Assert-Equal $machine.Services.WinRM['Status', 'StartType'] 'Running; Automatic'
     Assert-Equal (Get-Rule) (('Agent True Inbound Allow TCP 7443 7480 2181 2888 3888', 'Migration True Inbound Allow TCP 6600',
-            'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ LocalSubnet Domain" }) -join '; ')
+            'WinRM-HTTPS True Inbound Allow TCP 5986' | ForEach-Object { "Drover-$_ LocalSubnet 192.0.2.12 Any" }) -join '; ')
     Assert-Equal $machine.VMHost['VirtualMachineMigrationEnabled', 'VirtualMachineMigrationAuthenticationType'] 'True; Kerberos'
-    Assert-Equal (Get-Content "$env:STAND_IN/rights.inf")[-1] 'SeServiceLogonRight = *S-1-5-83-0,*S-1-5-21-1-2-3-4'
+    Assert-Equal (Get-Content "$env:MACHINE/rights.inf")[-1] 'SeServiceLogonRight = *S-1-5-83-0,*S-1-5-21-1-2-3-4'
     Assert-Equal $machine.Members 'S-1-5-32-544 S-1-5-21-1-2-3-4'
     Assert-Equal $machine.Acls[$data] 'Access, Owner: O:BAD:P(A;OICI;FA;;;SY)(A;OICI;FA;;;BA)(A;OICI;FA;;;S-1-5-21-1-2-3-4)'
     Assert-Equal ($machine.Logon.StartName, ($null -eq $machine.Logon.StartPassword)) 'CORP\drover$; True'
-    Assert-Like (Read-Change) '*set access; new key Microsoft-Windows-Hyper-V-VMMS-Admin; event source Drover; install service; set logon; start drover-agent'
+    Assert-Like (Read-Change) '*add 192.0.2.0/24; update policy; new key Microsoft-Windows-Hyper-V-VMMS-Admin; *set access; event source Drover; install service; set logon; start drover-agent'
     Assert-Like $said '*Missing: Microsoft Virtual System Migration Service/hv2.corp.example, Microsoft*Service/hv2'
 }
 
@@ -136,6 +136,92 @@ Test-Case 'a new node changes nothing with -WhatIf, after a no, or if drover obj
 Test-Case 'a failure half-way says how to go on or back' {
     Remove-Item -LiteralPath "$data/agent.yaml"
     Assert-Failure { Invoke-Script 'Install-Drover' @{ Join = 'half-a-token' } } '*token is not valid*run the same command again*Uninstall-Drover.ps1*'
+}
+
+Test-Case 'a change that is left out is named' {
+    $script = "$package/windows/Install-Drover.ps1"
+    $whole = Get-Content $script -Raw
+    $named = [ordered] @{
+        'Enable-WinRm' = 'WinRM'; 'Set-Listener' = 'listens for HTTPS'; 'Grant-ServiceLogon' = 'log on as a service'
+        'Add-ToGroup' = 'group Administrators'; 'Set-Migration' = 'with Kerberos'; 'Add-MigrationNetwork' = '192.0.2.0/24 is a migration network'
+        'Set-ShutdownScript' = 'shutdown script'; 'Register-HypervLog' = 'event log'; 'Protect-DataFolder' = 'closed to others'
+        'Set-FirewallRule -Name \$firewallRules.WinRm' = 'Drover-WinRM-HTTPS'; 'Set-FirewallRule -Name \$firewallRules.Migration' = 'Drover-Migration'
+        'Set-FirewallRule -Name \$firewallRules.Agent' = 'Drover-Agent'; 'Register-EventSource' = 'event source'
+        'Install-AgentService' = 'service drover-agent'; 'Set-SearchPath' = 'on the PATH'
+        '\$thumbprint = New-HostCertificate' = 'has a certificate'; 'Write-Node' = 'agent.yaml is written'; 'Disable-Sleep' = 'sleep is off'
+    }
+    try {
+        foreach ($step in $named.Keys) {
+            Reset-Machine
+            $machine.Certificates.Clear()
+            $options = @{}
+            if ($step -in 'Write-Node', 'Disable-Sleep') {
+                Remove-Item -LiteralPath $data -Recurse -Force
+                $options.Cluster = 'prod'
+            }
+            Set-Content $script ($whole -replace "(?m)^ +$step\b.*")
+            Assert-Failure { Invoke-Script 'Install-Drover' $options } "*$($named[$step])*"
+        }
+    } finally {
+        Set-Content $script $whole -NoNewline
+        Remove-Item -LiteralPath $data -Recurse -Force
+    }
+}
+
+Test-Case 'the migration network is the given one, the present one, or the one with the gateway' {
+    $machine.Addresses[1].PrefixLength = 29
+    Install
+    Install
+    Install @{ MigrationNetwork = '198.51.100.0/25' }
+    Assert-Equal $machine.Networks '192.0.2.8/29; 198.51.100.0/25'
+    Reset-Machine
+    $machine.Addresses[1].HasGateway = $false
+    Assert-Failure { Install } '*Give -MigrationNetwork one of: 198.51.100.0/25, 192.0.2.0/24*'
+    $machine.VMHost.UseAnyNetworkForMigration = $true
+    Install
+    Assert-Equal $machine.Networks ''
+}
+
+Test-Case 'account and hosts get share and folder, and a server that cannot be asked is left to its administrator' {
+    $said = Install @{ Share = '\\fs\vms', '\\nas\more'; OtherHosts = 'hv2.corp.example' }
+    Assert-Equal ('CORP\drover$', 'CORP\hv1$', 'CORP\hv2$', 'CORP\hv3$' | ForEach-Object { Test-ShareAccess $_ }) 'True; True; True; False'
+    Assert-Like $said 'No rights were given on \\nas\more. Have its administrator give CORP\drover$, CORP\hv1$, CORP\hv2$ full control*'
+}
+
+Test-Case 'the drain comes before other shutdown scripts, which stay' {
+    $policy = "$env:SystemRoot/System32/GroupPolicy"
+    $null = [System.IO.Directory]::CreateDirectory("$policy/Machine/Scripts")
+    $before = '[Startup]', '0CmdLine=a.cmd', '0Parameters=', '[Shutdown]', '0CmdLine=b.cmd', '0Parameters=x=1'
+    Set-Content "$policy/Machine/Scripts/scripts.ini" $before -Encoding Unicode
+    Set-Content "$policy/gpt.ini" '[General]', 'gPCMachineExtensionNames=[{827D319E}{803E14A0}]', 'Version=65538'
+    Install
+    Assert-Like (Get-Content "$policy/Machine/Scripts/scripts.ini") "*Shutdown?; 0CmdLine=*drover-shutdown.cmd; 0Parameters=""$data/agent.yaml""; 1CmdLine=b.cmd; 1Parameters=x=1"
+    Assert-Like (Get-Content "$policy/gpt.ini") '*=?{42B5FAAE-*}??{827D319E}{803E14A0}?; Version=65539'
+    Uninstall
+    Assert-Equal (Get-Content "$policy/Machine/Scripts/scripts.ini") ($before -join '; ')
+}
+
+Test-Case 'a certificate that ends soon is not taken' {
+    $machine.Certificates[$certificatePath].NotAfter = (Get-Date).AddDays(20)
+    Invoke-Script 'Install-Drover' @{}
+    Assert-Equal $machine.WSMan[$listenerPath].CertificateThumbprint ('D' * 40)
+}
+
+Test-Case 'two hosts without a witness are told before anything is changed' {
+    Remove-Item -LiteralPath "$data/agent.yaml"
+    $machine.Answer = 'n'
+    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; OtherHosts = 'hv2.corp.example' }) '*Two hosts cannot tell*-WitnessHost*This will:*'
+}
+
+Test-Case 'the uninstaller gives VMs their actions back, but not a registration without files' {
+    $notes = "mine`nDrover: the automatic start action was 4 (always start).`nDrover: the automatic recovery action was 3 (restart)."
+    $machine.Vms = @(
+        @{ Id = 'a'; Name = 'web'; State = 'Off'; Notes = $notes }
+        @{ Id = 'b'; Name = 'stale'; State = 'OffCritical'; Notes = $notes }
+        @{ Id = 'c'; Name = 'other'; State = 'Running'; Notes = '' }
+    )
+    Assert-Like (Uninstall) "VM 'stale' is left as it is*"
+    Assert-Equal (Read-Change) 'set VM id=A recovery=3 start=4; set VM id=a notes=mine'
 }
 
 function Initialize-Domain([string[]] $Names, [hashtable] $Options = @{}) {
@@ -176,8 +262,8 @@ Test-Case 'a second run removes nothing, and applies new options' {
     Install @{ ServiceAccount = 'CORP\user'; ServicePassword = $password; Start = $true }
     Read-Change
     Install @{ ServiceAccount = 'CORP\user'; Start = $true; Ports = 8443; RemoteAddress = '10.20.0.0/24', 'fe80::1-fe80::9' }
-    Assert-Equal (Read-Change) 'set rule Drover-Agent; set rule Drover-WinRM-HTTPS; set rule Drover-Migration; set access; install service; set logon'
-    Assert-Equal (Get-Rule)[0] 'Drover-Agent True Inbound Allow TCP 8443 10.20.0.0/24 fe80::1-fe80::9 Domain'
+    Assert-Equal (Read-Change) 'set rule Drover-WinRM-HTTPS; set rule Drover-Migration; set rule Drover-Agent; set access; install service; set logon'
+    Assert-Equal (Get-Rule)[0] 'Drover-Agent True Inbound Allow TCP 8443 10.20.0.0/24 fe80::1-fe80::9 Any'
 }
 
 Test-Case 'a built-in account gets an empty password' {
@@ -208,12 +294,12 @@ Test-Case 'in a workgroup it maps the client certificate, and leaves migration a
     $machine.Computer.PartOfDomain = $false
     Assert-Like (Install $workgroup) '*Set LocalAccountTokenFilterPolicy to 1*'
     $machine.Registry.LocalAccountTokenFilterPolicy = 1
-    Assert-Equal (Install ($workgroup + @{ OtherHosts = 'hv2' })) ''
+    Assert-Equal (Install ($workgroup + @{ OtherHosts = 'hv2.corp.example' })) ''
     $mapping = $machine.WSMan["WSMan:\localhost\ClientCertificate\$issuer"]
     Assert-Equal ($mapping.Subject, $mapping.URI, $mapping.Credential.UserName) 'drover@localhost; *; HV1\drover'
     Assert-Equal ($machine.WSMan['WSMan:\localhost\Service\Auth\Certificate'], $machine.WSMan[$listenerPath].HostName) 'True; hv1'
     Assert-Equal $machine.Logon['StartName', 'StartPassword'] 'HV1\drover; se cret'
-    Assert-Like (Get-Rule) '* Private; * Private; * Private'
+    Assert-Equal ($machine.Networks + $machine.VMHost.VirtualMachineMigrationEnabled) 'False'
 }
 
 Test-Case '-WhatIf changes nothing' {
@@ -286,7 +372,7 @@ Test-Case 'the uninstaller removes service and rules, and data only with -Remove
     Install @{ Start = $true }
     Read-Change
     Assert-Like (Uninstall) 'Data and logs were left in *'
-    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration'
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; remove rule Drover-Migration; update policy'
     Assert-Equal (Test-Path "$data/agent.yaml") 'True'
     Uninstall @{ RemoveData = $true }
     Uninstall @{ RemoveData = $true }

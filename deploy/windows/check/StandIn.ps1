@@ -1,5 +1,6 @@
 # A stand-in for Windows, so that the scripts run under PowerShell 7 on Linux. Each function has those documented
 # parameters and sets that the scripts need, and shadows the cmdlet. State is in $machine; programs keep theirs in files.
+# Where there are emulated Hyper-V hosts, the VMs are theirs, and every change here is one of theirs too.
 #
 # Only Invoke-CimMethod heeds -WhatIf, so a change that a script does not guard itself is seen.
 
@@ -30,6 +31,11 @@ class EnvironmentStandIn {
     static [void] SetEnvironmentVariable([string] $name, [string] $value, [System.EnvironmentVariableTarget] $target) {
         $global:machine.Variables[$name] = $value
     }
+    static [string] GetEnvironmentVariable([string] $name, [System.EnvironmentVariableTarget] $target) { return $global:machine.Variables[$name] }
+}
+
+class DnsStandIn {
+    static [string[]] GetHostAddresses([string] $name) { return $global:directory.Addresses[$name] ?? $(throw 'No such host is known.') }
 }
 
 # One object is the registry, its hive and the key of the machine's environment.
@@ -61,20 +67,26 @@ $typeStandIns = @{
     'System.Security.Principal.WindowsIdentity'       = 'WindowsIdentityStandIn'
     'System.Environment'                              = 'EnvironmentStandIn'
     'Microsoft.Win32.Registry'                        = 'RegistryStandIn'
+    'System.Net.Dns'                                  = 'DnsStandIn'
     'adsisearcher'                                    = 'AdsiSearcherStandIn'
 }
 
-function Add-Change([string] $What) { [System.IO.File]::AppendAllText("$env:STAND_IN/changes", "$What`n") }
+function Add-Change([string] $What) {
+    [System.IO.File]::AppendAllText("$env:STAND_IN/changes", "$What`n")
+    Sync-Emulator
+}
 
 function Start-Sleep([int] $Seconds, [int] $Milliseconds) {}
 
-function Read-Host([string] $Prompt) { $machine.Answer }
+function Read-Host([string] $Prompt) { $Prompt -like 'Rehearse*' ? $machine.Rehearses : $machine.Answer }
+
+function Unblock-File { $null = $input; $machine.IsDownloaded = $false }
 
 # Services
 
 function Get-Service {
     [CmdletBinding()] param([string] $Name)
-    if ($Name -eq 'drover-agent' -and -not [System.IO.File]::Exists("$env:STAND_IN/service") -or -not $machine.Services[$Name]) {
+    if ($Name -eq 'drover-agent' -and -not [System.IO.File]::Exists("$env:MACHINE/service") -or -not $machine.Services[$Name]) {
         return Write-Error "There is no service $Name."
     }
     [pscustomobject] $machine.Services[$Name]
@@ -97,9 +109,17 @@ function Start-Service([Parameter(Mandatory)] [string] $Name) {
 function Stop-Service([Parameter(Mandatory)] [string] $Name) {
     $machine.Services[$Name].Status = 'Stopped'
     Add-Change "stop $Name"
+    if ($Name -eq 'drover-agent' -and $env:EMULATED_HOSTS) { $null = & "$package/bin/prunsrv.exe" '//SS//drover-agent' }
 }
 
-# Firewall
+# Network and firewall
+
+function Get-NetIPAddress([ValidateSet('IPv4', 'IPv6')] [string] $AddressFamily) { $machine.Addresses | ForEach-Object { [pscustomobject] $_ } }
+
+function Get-NetRoute {
+    [CmdletBinding()] param([string] $DestinationPrefix)
+    $machine.Addresses | Where-Object { $_['HasGateway'] } | ForEach-Object { [pscustomobject] $_ }
+}
 
 function Get-NetFirewallRule {
     [CmdletBinding()] param([string] $Name)
@@ -142,9 +162,11 @@ function Add-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [Parameter(M
     Add-Change 'add member'
 }
 
+function Get-LocalGroupMember([Parameter(Mandatory)] [string] $SID) { @($machine.Members) -like "$SID *" | ForEach-Object { @{ SID = $_.Split(' ')[1] } } }
+
 function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
     $null = Resolve-Path -LiteralPath $LiteralPath
-    [pscustomobject] @{ Sddl = '' } | Add-Member -PassThru -MemberType ScriptMethod -Name SetSecurityDescriptorSddlForm -Value {
+    [pscustomobject] @{ Sddl = ''; AreAccessRulesProtected = $machine.Acls[$LiteralPath] -like '*D:P*' } | Add-Member -PassThru -MemberType ScriptMethod -Name SetSecurityDescriptorSddlForm -Value {
         param([string] $sddl, [System.Security.AccessControl.AccessControlSections] $sections)
         $this.Sddl = "${sections}: $sddl"
     }
@@ -153,6 +175,26 @@ function Get-Acl([Parameter(Mandatory)] [string] $LiteralPath) {
 function Set-Acl([Parameter(Mandatory)] [string] $LiteralPath, [Parameter(Mandatory)] $AclObject) {
     $machine.Acls[$LiteralPath] = $AclObject.Sddl
     Add-Change 'set access'
+}
+
+# The file server, which has the share vms. Its state is in $directory.
+
+function Invoke-Command([Parameter(Mandatory)] [string] $ComputerName, [Parameter(Mandatory)] [scriptblock] $ScriptBlock, [object[]] $ArgumentList) {
+    if ($ComputerName -ne 'fs') { throw "WinRM cannot connect to $ComputerName." }
+    & $ScriptBlock @ArgumentList
+    Sync-Emulator
+}
+
+function Get-SmbShare {
+    [CmdletBinding()] param([string] $Name)
+    $Name -eq 'vms' ? [pscustomobject] @{ ScopeName = '*'; Path = 'D:\vms' } : (Write-Error "There is no share $Name.")
+}
+
+function Grant-SmbShareAccess {
+    [CmdletBinding()] param([Parameter(Mandatory)] [string] $Name, [string] $ScopeName, [string[]] $AccountName,
+        [ValidateSet('Full', 'Change', 'Read')] [string] $AccessRight, [switch] $Force)
+    if (-not $Force) { throw 'It asks.' }
+    $AccountName | ForEach-Object { $global:directory.ShareAccess[$_] = $AccessRight }
 }
 
 # The drives Cert:, WSMan: and HKLM:. Other paths go to the real cmdlets.
@@ -267,7 +309,8 @@ function Set-ADAccountControl([Parameter(Mandatory)] $Identity, [string] $Server
 
 function Get-ADDomainController([Parameter(Mandatory)] [string] $Filter) { $global:directory.Controllers }
 
-function Get-KdsRootKey { $global:directory.RootKeys }
+# Its reference gives one list, also of no keys.
+function Get-KdsRootKey { , [System.Collections.Generic.List[object]] $global:directory.RootKeys }
 
 function Add-KdsRootKey([datetime] $EffectiveTime = (Get-Date), [switch] $EffectiveImmediately) {
     $global:directory.RootKeys += @{ EffectiveTime = $EffectiveTime }
@@ -306,13 +349,33 @@ function Set-VMHost {
     Add-Change "set host $($PSBoundParameters.Values)"
 }
 
-function Get-VMMigrationNetwork { [CmdletBinding()] param([string[]] $Subnet) }
+function Get-VMMigrationNetwork { [CmdletBinding()] param([string[]] $Subnet) $machine.Networks | ForEach-Object { [pscustomobject] @{ Subnet = $_ } } }
 
-function Add-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) { Add-Change "add $Subnet" }
+function Add-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) {
+    $machine.Networks += $Subnet
+    Add-Change "add $Subnet"
+}
 
-function Remove-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) { Add-Change "remove $Subnet" }
+function Remove-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) {
+    $machine.Networks = @($machine.Networks -ne $Subnet)
+    Add-Change "remove $Subnet"
+}
 
-function Get-VM { [CmdletBinding()] param([guid] $Id) $Id -eq $machine.VmId ? 'the VM' : (Write-Error "There is no VM $Id.") }
+function Get-VM {
+    [CmdletBinding()] param([guid] $Id)
+    if ($Id) { return $Id -eq $machine.VmId ? 'the VM' : (Write-Error "There is no VM $Id.") }
+    $env:EMULATED_HOSTS ? (Get-EmulatedVm $env:COMPUTERNAME) : $machine.Vms | ForEach-Object { $_ }
+}
+
+function Set-VM {
+    [CmdletBinding(SupportsShouldProcess)] param([Parameter(Mandatory)] $VM, [string] $Notes)
+    Set-VmSetting @{ id = $VM.Id; notes = $Notes }
+}
+
+function Set-VmSetting([hashtable] $Values) {
+    if ($env:EMULATED_HOSTS) { Send-Control 'vm/settings' ($Values + @{ host = $env:COMPUTERNAME }) }
+    Add-Change "set VM $($Values.Keys | Sort-Object | ForEach-Object { "$_=$($Values[$_])" })"
+}
 
 function Move-VM([Parameter(Mandatory)] [string] $Name, [Parameter(Mandatory)] [string] $DestinationHost, [switch] $AsJob) {
     Add-Change 'move VM'
@@ -344,7 +407,10 @@ function Get-CimInstance {
     $instances = switch ($class) {
         'Win32_OperatingSystem' { @{ Version = $machine.Version } }
         'Win32_ComputerSystem' { $machine.Computer }
-        'Win32_Service' { @{ State = (Get-Service -Name $Filter.Split("'")[1]).Status } }
+        'Win32_Service' {
+            Get-Service -Name $Filter.Split("'")[1] -ErrorAction SilentlyContinue |
+                ForEach-Object { @{ State = $_.Status; StartName = $machine.Logon ? $machine.Logon.StartName : 'LocalSystem' } }
+        }
         "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob' } }
         'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }
         'Msvm_ConcreteJob' { $machine.IsBusy = $false; @{ JobState = 7; PercentComplete = 100 } }
@@ -373,6 +439,13 @@ function Invoke-CimMethod {
             Add-Change ($machine.IsBusy ? 'lost request' : "state $($Arguments.RequestedState)")
             $machine.IsBusy = $true
             $answer = @{ ReturnValue = 4096; Job = New-Instance 'Msvm_ConcreteJob' @{ InstanceID = 'job' } }
+        }
+        { $MethodName -eq 'ModifySystemSettings' -and $Arguments.SystemSettings -match 'Automatic' } {
+            $names = @{ InstanceID = 'id'; AutomaticStartupAction = 'start'; AutomaticRecoveryAction = 'recovery' }
+            $values = @{}
+            ([xml] $Arguments.SystemSettings).INSTANCE.PROPERTY | ForEach-Object { $values[$names[$_.NAME]] = $_.VALUE -replace '^Microsoft:' }
+            Set-VmSetting $values
+            break
         }
         { $MethodName -match '^(Import|Realize)' } { $machine.IsPlanned = $MethodName -like 'Import*' }
         { $MethodName -notmatch '^(Get|Check|Change|Request)' } { Add-Change $MethodName }

@@ -1,5 +1,6 @@
 #!/bin/bash
-# Stands in for the Windows programs that the scripts call, under each of their names. $STAND_IN holds the state.
+# Stands in for the Windows programs that the scripts call, under each of their names. $STAND_IN and $MACHINE hold
+# the state.
 # A call fails if it matches the pattern in $FAILING.
 name=${0##*/}
 line=
@@ -15,16 +16,21 @@ case $name$line in
     'drover.cmd service install '*)
         echo "${line# } with JAVA_HOME=${JAVA_HOME:-}" >>"$STAND_IN/drover"
         [[ $line == *' --dry-run' ]] && exit 0
-        touch "$STAND_IN/service"
+        touch "$MACHINE/service"
         echo 'install service' >>"$STAND_IN/changes"
         ;;
     'drover.cmd --make-archive') ;;
-    'drover.cmd '* | 'prunsrv.exe //ES//drover-agent') exec "$DROVER_BIN/../windows/check/emulated-host" "${@//\"/}" ;;
-    'powercfg.exe /change standby-timeout-ac 0' | 'powercfg.exe /hibernate off') echo "power $1" >>"$STAND_IN/changes" ;;
-    'prunsrv.exe //DS//drover-agent') rm "$STAND_IN/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
-    'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$STAND_IN/rights.inf" "$3" ;;
+    'drover.cmd '* | 'prunsrv.exe //'[ES]'S//drover-agent') exec "$DROVER_BIN/../windows/check/emulated-host" "${@//\"/}" ;;
+    'powercfg.exe /change standby-timeout-ac 0' | 'powercfg.exe /hibernate off') touch "$MACHINE/awake" && echo "power $1" >>"$STAND_IN/changes" ;;
+    'powercfg.exe /query SCHEME_CURRENT SUB_SLEEP STANDBYIDLE')
+        printf 'Index: 0x%08x\n' 1 "$([[ -e $MACHINE/awake ]] && echo 0 || echo 1800)" 900
+        ;;
+    'gpupdate.exe /target:computer') echo 'update policy' >>"$STAND_IN/changes" ;;
+    'icacls.exe D:\vms /grant '*) printf '%s\n' "${@:3}" >>"$STAND_IN/folder-rights" ;;
+    'prunsrv.exe //DS//drover-agent') rm "$MACHINE/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
+    'secedit.exe /export /cfg '*' /areas USER_RIGHTS') cp "$MACHINE/rights.inf" "$3" ;;
     'secedit.exe /configure /db '*' /cfg '*' /areas USER_RIGHTS')
-        cp "$5" "$STAND_IN/rights.inf" && echo 'set rights' >>"$STAND_IN/changes"
+        cp "$5" "$MACHINE/rights.inf" && echo 'set rights' >>"$STAND_IN/changes"
         ;;
     'setspn.exe -L HV1') printf '%s\n' 'Names of CN=HV1,DC=corp,DC=example:' '  HOST/hv1.corp.example' ;;
     'winrm.cmd enumerate winrm/config/listener' | 'winrm.cmd get winrm/config') echo 'ListeningOn = 10.20.0.1' ;;

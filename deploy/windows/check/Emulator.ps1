@@ -1,0 +1,38 @@
+# Joins the stand-in to the emulated Hyper-V hosts that the file $env:EMULATED_HOSTS describes, if there is one.
+
+function Get-ControlUrl([string] $Path) { (Get-Content $env:EMULATED_HOSTS -Raw | ConvertFrom-Json).control + $Path }
+
+function Send-Control([string] $Path, [hashtable] $Values) {
+    $query = $Values.Keys | ForEach-Object { "$_=$([uri]::EscapeDataString($Values[$_] -is [bool] ? "$($Values[$_])".ToLower() : $Values[$_]))" }
+    $null = Invoke-RestMethod -Method Post -NoProxy "$(Get-ControlUrl $Path)?$($query -join '&')"
+}
+
+function Get-EmulatedVm([string] $Name) { (Invoke-RestMethod -NoProxy (Get-ControlUrl 'vms')).$Name }
+
+function Test-ShareAccess([string] $Account) {
+    $directory.ShareAccess[$Account] -eq 'Full' -and (Get-Content "$env:STAND_IN/folder-rights") -contains "${Account}:(OI)(CI)F"
+}
+
+# Gives each emulated host just what its stand-in has been given.
+function Sync-Emulator {
+    if (-not $env:EMULATED_HOSTS) { return }
+    foreach ($name in @($machines.Keys) -like 'hv*') {
+        $own = $machines[$name]
+        $listener = $own.WSMan['WSMan:\localhost\Listener\HTTPS*']
+        $rule = $own.Rules['Drover-Migration']
+        $delegation = $directory.Computers[$name]
+        Send-Control 'host/setup' @{
+            host          = $name
+            listener      = $null -ne $listener -and $own.Certificates.ContainsKey("Cert:\LocalMachine\Root\$($listener.CertificateThumbprint)")
+            administrator = 'S-1-5-32-544 S-1-5-21-1-2-3-4' -in $own.Members
+            share         = (Test-ShareAccess 'CORP\drover$') -and (Test-ShareAccess "CORP\$name`$")
+            delegation    = $delegation.TrustedToAuthForDelegation -and [bool] ($delegation['msDS-AllowedToDelegateTo'] -like '*Migration Service/*')
+            # No domain controller answered when its adapters came up.
+            firewall      = $null -ne $rule -and $rule.Profile -in 'Any', 'Public'
+            log           = [bool] (@($own.Registry.Keys) -like '*VMMS-Admin')
+            migration     = $own.VMHost.VirtualMachineMigrationEnabled
+            kerberos      = $own.VMHost.VirtualMachineMigrationAuthenticationType -eq 'Kerberos'
+            networks      = $own.Networks -join ','
+        }
+    }
+}
