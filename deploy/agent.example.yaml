@@ -84,7 +84,7 @@ zookeeper:
     # node has been down this long: 5s to 365d. Allow for a reboot. Default: the server always runs.
     # replaceAfter: 15m
     # All servers of the ensemble, the same on all nodes. Each listens only on its host's address, or on all addresses
-    # if its machine resolves that name to loopback, as Debian does in /etc/hosts.
+    # if its machine resolves that name to loopback, as Debian does in /etc/hosts, or to several addresses, as Windows does.
     servers:
       1: {host: hv1.example, quorumPort: 2888, electionPort: 3888, clientPort: 2181}
       2: {host: hv2.example, quorumPort: 2888, electionPort: 3888, clientPort: 2181}
@@ -115,7 +115,8 @@ hypervisor:
   # cpus (default 4).
   #
   # With type: hyperv (docs/hyperv.md) the keys are
-  # address              this host's WinRM, https://NAME:5986 or NAME:5986; default: the machine's name, port 5986.
+  # address              this host's WinRM, https://NAME:5986 or NAME:5986; default: the machine's name, with the
+  #                      domain that it has in advertisedGrpc, and port 5986.
   #                      Plain http is allowed only to the local machine, with basic authentication
   # authentication       kerberos (default; the agent's account, or user and keytab), certificate (keyStore, PKCS12,
   #                      and passwordFile) or basic (user and passwordFile; for tests)
@@ -151,8 +152,8 @@ builtInProbes: true
 #
 # For the first four types the defaults are act, 10s, 5s, 3 of 4, and 30s. The others have those of the built-in probe.
 ##probes:
-  # Empties the host when a part that has no spare fails.
-##  - {name: hardware, mode: act}
+  # Empties the host when one of its own disks fails.
+##  - {name: disks, mode: act}
 
   # A program: exit code 0 healthy, 1 warning, 2 critical, 3 fatal. Its first line of output is shown as the evidence.
   # No shell is involved.
@@ -185,6 +186,7 @@ builtInProbes: true
   # type      webhook or email; required
   # severity  warning (default) for all problems, or critical for lost nodes, VMs, quorum and fencing
   # caFile    PEM certificates that vouch for the server; default: the authorities that this system trusts
+  # proxy     host:port of an HTTP proxy that needs no login, for webhooks and tokens; default: none
 ##  targets:
     # Posts JSON: title, text, cluster, sender, at, and the lists begun and over of {kind, subject, severity, text}.
 ##    - name: chat
@@ -193,6 +195,8 @@ builtInProbes: true
 ##      url: https://chat.example/hooks/drover
       # Sent as "Authorization: Bearer". Default: none
 ##      tokenFile: chat.token
+      # Whether the message also comes as an Adaptive Card under attachments, which Teams posts. Default: true
+##      card: true
 
 ##    - name: on-call
 ##      type: email
@@ -206,6 +210,12 @@ builtInProbes: true
       # Default: no login
 ##      user: drover
 ##      passwordFile: mail.password
+      # For Microsoft 365, which takes no passwords: user is the mailbox, and passwordFile has the secret of an
+      # application with the right SMTP.SendAsApp. A relay connector needs neither this nor a login. Default: none
+##      oauth:
+##        tokenUrl: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token
+##        clientId: 00000000-0000-0000-0000-000000000000
+##        scope: https://outlook.office365.com/.default
 
   # Sends this node's events to a syslog server: UDP, RFC 5424, facility daemon. What a person asked for has the message
   # ID "audit". Under systemd, the journal has the events anyway. Default: none
@@ -248,13 +258,13 @@ builtInProbes: true
         # The system's path. Default: the one system that reports the identity below
 ##        system: /redfish/v1/Systems/1
         # The identity the system must report before its state is trusted or changed: its UUID, its SerialNumber, or
-        # both. At least one is required.
+        # both. At least one is required. Dell's service tag counts as a serial number.
 ##        uuid: 4c4c4544-0042-3510-8056-b7c04f4d4a32
 ##        serial: 7B5VMJ2
         # A user allowed to log in and control power; no other rights are needed. Required.
 ##        user: drover
-        # A file whose only line is the password; only its owner may have permissions (0600). Read for each request, so
-        # that a new password needs no restart. Required.
+        # A file whose only line is the password; only its owner may have permissions (0600). A new password needs no
+        # restart. Required.
 ##        passwordFile: node2-bmc.password
         # How the controller's identity is verified. One of these is required:
         #   caFile       PEM certificates; the controller's certificate must chain to one and match the host in url
