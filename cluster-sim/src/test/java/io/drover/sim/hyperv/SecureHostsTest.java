@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.security.KeyStore;
 import java.util.Map;
 import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLParameters;
 import javax.net.ssl.TrustManagerFactory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -29,7 +30,16 @@ class SecureHostsTest {
                     "");
             HttpClient known = HttpClient.newBuilder()
                     .sslContext(hosts.clientTls().orElseThrow())
+                    .sslParameters(new SSLParameters(null, new String[] {"TLSv1.2"}))
                     .build();
+            HttpClient newest = HttpClient.newBuilder()
+                    .sslContext(hosts.clientTls().orElseThrow())
+                    .build();
+            assertThat(new Caller(hosts.endpoint("HV1"), newest)
+                            .send(request, "")
+                            .status())
+                    .as("TLS 1.3, with which Windows asks for the certificate too late for Java")
+                    .isEqualTo(401);
             HttpClient unknown = HttpClient.newBuilder().sslContext(trustOnly()).build();
             assertThat(hosts.endpoint("HV1").getScheme()).isEqualTo("https");
             assertThat(new Caller(hosts.endpoint("HV1"), known)

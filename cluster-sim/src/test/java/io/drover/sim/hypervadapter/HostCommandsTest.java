@@ -162,7 +162,7 @@ class HostCommandsTest {
         assertThat(host("setup", "--network", "10.77.0.1/16").err()).contains("not its first one");
         assertThat(host("setup", "--performance", "fast").err()).contains("compression");
         assertThat(host("setup", "--migrations", "65").err()).contains("1 to 64");
-        Ended nobody = drover("host", "verify", "--no-vms");
+        Ended nobody = drover("host", "settings", "--no-vms");
         assertThat(nobody.code()).isEqualTo(2);
         assertThat(nobody.err()).contains("no host is named");
         assertThat(drover("host", "settings", "http://hv1.corp.example", "--no-vms")

@@ -128,8 +128,10 @@ class HostSetupTest {
         StartActions.set(session, TwoHosts.GUID, ALWAYS);
         create("xlater", LATER);
         StartActions.set(session, LATER, ALWAYS);
-        site.hosts.host("HV1").nextFailures().answer("ModifySystemSettings", 32773);
-        site.hosts.host("HV1").nextFailures().answer("ModifySystemSettings", 32769);
+        // Each is tried with its note, and without.
+        for (int refusal : List.of(32773, 32773, 32769, 32769)) {
+            site.hosts.host("HV1").nextFailures().answer("ModifySystemSettings", refusal);
+        }
 
         Ended done = setup();
 

@@ -1,6 +1,7 @@
 package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
@@ -8,6 +9,7 @@ import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.administration.HostAdministration;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.GuestStatus;
+import io.drover.model.Vitals;
 import io.drover.proto.v1.HostAccess;
 import io.drover.proto.v1.SmokeTestRequest;
 import io.drover.runtime.hostsetup.DroverHostServices;
@@ -39,7 +41,8 @@ class RecordedHostTest {
                 EmulatedHosts.start(EmulatedHostsSettings.usual(folder).of(1, 3))) {
             config = Emulated.config(hosts, "HV1", folder);
             try (HypervHypervisor host = HypervHypervisor.of(config)) {
-                guests = host.guests();
+                guests = await().until(
+                                host::guests, all -> all.stream().allMatch(guest -> guest.vitals() == Vitals.BEATING));
                 facts = host.facts();
             }
             try (HostAdministration host = HostAdministration.of(config)) {
