@@ -39,6 +39,27 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "saved-vm-runs-again-while-its-host-shuts-down.yaml",
+                    new PlantedMistake(
+                            "a drain never looks again at a VM that it has passed over",
+                            "engine.coordinator.scheduling.targets.MovePlanner",
+                            "step.state() == StepState.CANCELLED &&",
+                            "false &&")),
+            Map.entry(
+                    "room-comes-free-as-a-victim-is-chosen.yaml",
+                    new PlantedMistake(
+                            "a VM that has just shut down is taken to keep its room",
+                            "engine.coordinator.scheduling.automatic.Preemptions",
+                            "vm -> isAboutToGiveRoom(round, vm)",
+                            "vm -> false")),
+            Map.entry(
+                    "partner-in-the-rack-starts-first.yaml",
+                    new PlantedMistake(
+                            "only partners on one host count",
+                            "engine.coordinator.status.Validation",
+                            "keptWith(vm.id())",
+                            "group(vm.id()).stream()")),
+            Map.entry(
                     "answer-to-a-join-comes-late.yaml",
                     new PlantedMistake(
                             "the lease of the last incarnation is no sign of life",

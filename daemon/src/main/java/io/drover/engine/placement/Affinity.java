@@ -123,6 +123,15 @@ public final class Affinity {
         return found == null ? Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(vm))) : found;
     }
 
+    /** Returns the VMs that must share a node, a rack or a site with a VM, including the VM itself. */
+    public Stream<VmId> keptWith(VmId vm) {
+        return Stream.concat(
+                group(vm).stream(),
+                wideRules(vm).stream()
+                        .filter(rule -> rule.enforced() && rule.kind() == AffinityRule.Kind.TOGETHER)
+                        .flatMap(rule -> rule.vms().stream()));
+    }
+
     /** Whether the VM must share a node with another. */
     public boolean isGrouped(VmId vm) {
         return groups.containsKey(vm);

@@ -176,9 +176,10 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .or(() -> FailoverRules.setback(view, vm).map(Outlook::forbidden));
     }
 
-    /** The loss may let that partner start first, on a host without room for both. */
+    /** The loss may let that partner start first, in a place without room for both. */
     private static Optional<Outlook> waitingPartner(Round round, VmRecord vm) {
-        return round.affinity().group(vm.id()).stream()
+        return round.affinity()
+                .keptWith(vm.id())
                 .flatMap(name -> round.vm(name).stream())
                 .filter(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other))
                 .findFirst()

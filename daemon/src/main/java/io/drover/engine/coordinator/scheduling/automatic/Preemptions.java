@@ -13,6 +13,7 @@ import io.drover.engine.placement.Solution;
 import io.drover.engine.placement.Victims;
 import io.drover.model.DesiredState;
 import io.drover.model.EventKind;
+import io.drover.model.GuestState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
@@ -64,6 +65,9 @@ final class Preemptions {
             // The memory that a move has taken on one of its hosts may still be in that host's report.
             return false;
         }
+        if (round.vms().unsettled().stream().anyMatch(vm -> isAboutToGiveRoom(round, vm))) {
+            return false;
+        }
         Map<Priority, List<Demand>> waiting = new EnumMap<>(Priority.class);
         plan.left().stream()
                 .filter(demand -> isStart(round, demand))
@@ -100,6 +104,16 @@ final class Preemptions {
 
     private static boolean isAllowed(Round round) {
         return round.view().settings().placement().preempt() && round.isArmed();
+    }
+
+    /** Whether a VM has shut down as it was asked to, and only its record still holds its room. */
+    private static boolean isAboutToGiveRoom(Round round, VmRecord vm) {
+        return vm.stopRequest().isPresent()
+                && vm.phase() instanceof Phase.Placed placed
+                && Reports.isHeard(round.view(), placed.owner())
+                && Reports.guest(round.view(), vm.id(), placed.owner())
+                        .filter(guest -> guest.state() == GuestState.OFF)
+                        .isPresent();
     }
 
     private static boolean isStart(Round round, Demand demand) {

@@ -269,13 +269,21 @@ public final class MovePlanner {
             // Keep the attempt count: attempt numbers must not repeat within an operation.
             steps.computeIfPresent(
                     vm.id(),
-                    (id, step) -> step.state() == StepState.DONE
-                                    && !step.isKept()
-                                    && vm.stopRequest().isEmpty()
+                    (id, step) -> vm.stopRequest().isEmpty() && hasComeBack(round.view(), operation, step, vm)
                             ? step.retry(Optional.empty(), now, "it has come back", "drover vm show " + id.argument())
                             : step);
         }
         return operation.withSteps(List.copyOf(steps.values()));
+    }
+
+    /** Whether a VM on the node had left it, or was passed over while it was saved or only watched. */
+    private static boolean hasComeBack(ClusterView view, Operation operation, OperationStep step, VmRecord vm) {
+        if (step.state() == StepState.CANCELLED && operation.kind() == OperationKind.DRAIN) {
+            return !vm.spec().isWatched()
+                    && !vm.isKeptSaved()
+                    && Reports.isRunningOn(view, vm.id(), operation.node().orElseThrow());
+        }
+        return step.state() == StepState.DONE && !step.isKept();
     }
 
     /** Returns the first step for a VM that must leave the node. */
