@@ -125,6 +125,7 @@ final class Operator {
             case CLUSTER_STOPPED ->
                 view.clusterStop().stream()
                         .map(stop -> new Act.CancelOperation(stop.id().value()));
+            case MAINTENANCE_STOPPED -> Stream.of(new Act.CancelMaintenance());
             case NO_QUORUM -> Stream.<Act>of(new Act.ForceQuorum()).filter(force -> unaided.areVotersLost());
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);
