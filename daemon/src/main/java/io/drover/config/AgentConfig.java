@@ -30,6 +30,7 @@ import java.util.Set;
  * @param leaseAddresses the host's addresses in further networks, at which it renews leases; empty for all that it has
  * @param localFolder where VMs without shared storage keep their files; its free room is given as 0
  * @param moveTargets the only other folders that a move may put files into, as the host sees them; empty for no limit
+ * @param maintenance empty if the cluster cannot update this host
  */
 public record AgentConfig(
         String cluster,
@@ -51,7 +52,8 @@ public record AgentConfig(
         ClusterSettings initialSettings,
         Optional<List<String>> leaseAddresses,
         Optional<LocalFolder> localFolder,
-        Optional<List<String>> moveTargets) {
+        Optional<List<String>> moveTargets,
+        Optional<MaintenanceConfig> maintenance) {
     /** Wildcard listen addresses, which others cannot connect to. */
     public static final Set<String> WILDCARDS = Set.of("0.0.0.0", "::", "0:0:0:0:0:0:0:0");
 

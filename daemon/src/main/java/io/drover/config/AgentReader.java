@@ -100,6 +100,7 @@ final class AgentReader {
                 .map(AgentReader::initialSettings)
                 .orElse(ClusterSettings.DEFAULTS);
         Optional<List<String>> leaseAddresses = leaseAddresses(grpc, tls);
+        Optional<MaintenanceConfig> maintenance = root.section("maintenance").map(MaintenanceConfig::read);
         root.finish();
         return new AgentConfig(
                 cluster,
@@ -121,7 +122,8 @@ final class AgentReader {
                 initialSettings,
                 leaseAddresses,
                 localFolder,
-                moveTargets);
+                moveTargets,
+                maintenance);
     }
 
     private static ClusterSettings initialSettings(Section section) {

@@ -12,6 +12,7 @@ import io.soabase.recordbuilder.core.RecordBuilder;
  * @param transport the hypervisor and transport of its migrations; empty if it is too old to say
  * @param runsQemu whether the node runs QEMU guests, whose machines are on record
  * @param hasRegistrations whether its host registers VMs whose files are on shares, as Hyper-V does
+ * @param updatesHost whether its configuration names the commands that update and reboot its host
  */
 @RecordBuilder
 public record AbilityReport(
@@ -21,5 +22,6 @@ public record AbilityReport(
         boolean keepsSavedGuests,
         String transport,
         boolean runsQemu,
-        boolean hasRegistrations)
+        boolean hasRegistrations,
+        boolean updatesHost)
         implements AbilityReportBuilder.With {}

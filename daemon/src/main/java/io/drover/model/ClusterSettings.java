@@ -14,42 +14,63 @@ import java.util.Optional;
  *     than {@code lease}
  * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
  * @param forcedQuorum present from a forced quorum until a majority is back
- * @param maintenance the current or last maintenance run
+ * @param maintenanceRun the current or last maintenance run
  */
 @RecordBuilder
 public record ClusterSettings(
         @Setting(
+                label = "Migrations per host",
                 byDefault = "2",
                 least = "1",
                 most = "100",
                 help = "migrations that one node takes part in at a time, in and out")
         int migrationsPerNode,
 
-        @Setting(byDefault = "8", least = "1", most = "1000", help = "migrations in the whole cluster at a time")
+        @Setting(
+                label = "Migrations in the cluster",
+                byDefault = "8",
+                least = "1",
+                most = "1000",
+                help = "migrations in the whole cluster at a time")
         int migrationsPerCluster,
 
-        @Setting(byDefault = "3", least = "1", most = "100", help = "tries of a move before it counts as failed")
+        @Setting(
+                label = "Tries of a move",
+                byDefault = "3",
+                least = "1",
+                most = "100",
+                help = "tries of a move before it counts as failed")
         int attemptsPerStep,
 
-        @Setting(byDefault = "1s", help = "wait before the second try; doubles, up to 60s")
+        @Setting(
+                label = "Wait between tries",
+                byDefault = "1s",
+                help = "wait before the second try; doubles, up to 60s")
         Duration retryDelay,
 
-        @Setting(byDefault = "7d", help = "how long a finished operation is kept")
+        @Setting(label = "Keep operations for", byDefault = "7d", help = "how long a finished operation is kept")
         Duration operationsKept,
 
         @Setting(
+                label = "Bandwidth of a migration",
                 byDefault = "0",
                 isRate = true,
                 help = "limit of one migration, bytes a second, such as 100MiB; 0: none")
         long migrationBandwidth,
 
-        @Setting(byDefault = "50ms", help = "longest blackout that a live migration may aim at")
+        @Setting(
+                label = "Longest blackout",
+                byDefault = "50ms",
+                help = "longest blackout that a live migration may aim at")
         Duration downtimeLimit,
 
-        @Setting(byDefault = "30m", help = "longest time that one live migration may take")
+        @Setting(label = "Longest migration", byDefault = "30m", help = "longest time that one live migration may take")
         Duration migrationTimeout,
 
-        @Setting(byDefault = "2m", help = "how long a guest has to shut down before it is turned off")
+        @Setting(
+                label = "Time to shut down",
+                byDefault = "2m",
+                help = "how long a guest has to shut down before it is turned off")
         Duration shutdownTimeout,
 
         @Setting.Group LeaseTerms lease,
@@ -60,7 +81,9 @@ public record ClusterSettings(
         Optional<ForcedQuorum> forcedQuorum,
         @Setting.Group PlacementPolicy placement,
         @Setting.Group HealthPolicy health,
-        Optional<Maintenance> maintenance) {
+        @Setting.Group MaintenancePolicy maintenance,
+        Optional<Maintenance> maintenanceRun,
+        MaintenanceLead maintenanceLead) {
 
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
@@ -78,7 +101,9 @@ public record ClusterSettings(
             Optional.empty(),
             PlacementPolicy.DEFAULTS,
             HealthPolicy.UNSTORED,
-            Optional.empty());
+            MaintenancePolicy.DEFAULTS,
+            Optional.empty(),
+            MaintenanceLead.NONE);
 
     /** The settings of a new cluster. */
     public static final ClusterSettings DEFAULTS = ClusterSettingsBuilder.builder(UNSTORED)
@@ -125,8 +150,18 @@ public record ClusterSettings(
         return ClusterSettingsBuilder.builder(this).placement(placement).build();
     }
 
-    public ClusterSettings withMaintenance(Maintenance maintenance) {
-        return ClusterSettingsBuilder.builder(this).maintenance(maintenance).build();
+    public ClusterSettings withMaintenance(Maintenance run, MaintenanceLead lead) {
+        return ClusterSettingsBuilder.builder(this)
+                .maintenanceRun(run)
+                .maintenanceLead(lead)
+                .build();
+    }
+
+    /** Returns the order of the maintenance run, if it is for the coordinator to lead that now or later. */
+    public Optional<MaintenanceOrder> openOrder() {
+        return maintenanceRun
+                .filter(run -> run.runner().equals(Maintenance.CLUSTER))
+                .flatMap(run -> maintenanceLead.order());
     }
 
     public ClusterSettings withRules(List<AffinityRule> rules) {

@@ -41,6 +41,9 @@ public final class FeatureLevel {
      */
     public static final int OWN_DEFINITIONS = 6;
 
+    /** The coordinator may lead a maintenance run. An earlier one would leave it standing, with a host out of service. */
+    public static final int OWN_MAINTENANCE = 6;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = OWN_DEFINITIONS;
 

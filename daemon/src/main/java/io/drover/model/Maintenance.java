@@ -10,10 +10,10 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /**
- * The progress of a maintenance run. A client does the work, and the cluster only keeps this record.
+ * The progress of a maintenance run, which a client or the coordinator leads.
  *
  * @param revision increases by one with each change
- * @param runner identifies the process that does the work; empty if none does
+ * @param runner identifies the process that does the work, or is {@link #CLUSTER}; empty if none does
  * @param pending the nodes that are left, the current one first
  * @param incarnation the current node's incarnation when the work on it began
  * @param failed why each failed node failed
@@ -32,6 +32,9 @@ public record Maintenance(
         boolean isPaused,
         Optional<Instant> changedAt)
         implements MaintenanceBuilder.With {
+
+    /** The runner while the coordinator leads, whichever node that is. */
+    public static final String CLUSTER = "the cluster";
 
     /** Stands for the last run of a cluster that has had none. */
     public static final Maintenance NONE =

@@ -83,6 +83,7 @@ class ConfigFileTest {
                         ClusterSettings.DEFAULTS,
                         Optional.empty(),
                         Optional.empty(),
+                        Optional.empty(),
                         Optional.empty()));
     }
 
@@ -179,6 +180,7 @@ class ConfigFileTest {
                         Optional.empty(),
                         ClusterSettings.DEFAULTS,
                         Optional.of(List.of()),
+                        Optional.empty(),
                         Optional.empty(),
                         Optional.empty()));
     }

@@ -5,6 +5,8 @@ import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.FeatureLevel;
 import io.drover.model.ForcedQuorum;
 import io.drover.model.HealthPolicy;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenancePolicy;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.SettingFields;
@@ -21,6 +23,9 @@ public final class SettingsCodec {
     private static final SettingFields HEALTH =
             new SettingFields(HealthPolicy.SETTINGS, io.drover.proto.v1.HealthPolicy.getDescriptor());
 
+    private static final SettingFields MAINTENANCE =
+            new SettingFields(MaintenancePolicy.SETTINGS, io.drover.proto.v1.MaintenancePolicy.getDescriptor());
+
     private SettingsCodec() {}
 
     /** Encodes the settings for storage. */
@@ -32,7 +37,12 @@ public final class SettingsCodec {
     public static ClusterSettingsRecord toProto(ClusterSettings settings) {
         ClusterSettingsRecord.Builder message = ClusterSettingsRecord.newBuilder();
         settings.forcedQuorum().map(SettingsCodec::toProto).ifPresent(message::setForcedQuorum);
-        settings.maintenance().map(MaintenanceCodec::toProto).ifPresent(message::setMaintenance);
+        settings.maintenanceRun().map(MaintenanceCodec::toProto).ifPresent(message::setMaintenance);
+        if (!settings.maintenanceLead().equals(MaintenanceLead.NONE)) {
+            message.setMaintenanceLead(MaintenanceCodec.toProto(settings.maintenanceLead()));
+        }
+        MAINTENANCE.write(
+                MaintenancePolicy.SETTINGS.values(settings.maintenance()), message.getMaintenancePolicyBuilder());
         HEALTH.write(HealthPolicy.SETTINGS.values(settings.health()), message.getHealthBuilder());
         return FIELDS.write(ClusterSettings.SETTINGS.values(settings), message)
                 .setLease(PolicyCodec.toProto(settings.lease()))
@@ -67,7 +77,10 @@ public final class SettingsCodec {
                                 : Optional.empty())
                 .placement(PlacementCodec.fromProto(message.getPlacement(), message.getRacksList()))
                 .health(HealthPolicy.SETTINGS.with(HealthPolicy.DEFAULTS, HEALTH.read(message.getHealth())))
-                .maintenance(
+                .maintenance(MaintenancePolicy.SETTINGS.with(
+                        MaintenancePolicy.DEFAULTS, MAINTENANCE.read(message.getMaintenancePolicy())))
+                .maintenanceLead(MaintenanceCodec.fromProto(message.getMaintenanceLead()))
+                .maintenanceRun(
                         message.hasMaintenance()
                                 ? Optional.of(MaintenanceCodec.fromProto(message.getMaintenance()))
                                 : Optional.empty())

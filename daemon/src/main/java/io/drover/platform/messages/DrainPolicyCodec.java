@@ -10,7 +10,7 @@ import io.drover.proto.v1.OperationRecord;
  * are left out, because older agents refuse fields that they do not know.
  */
 public final class DrainPolicyCodec {
-    private static final EnumMapping<Immovable, io.drover.proto.v1.Immovable> IMMOVABLE =
+    public static final EnumMapping<Immovable, io.drover.proto.v1.Immovable> IMMOVABLE =
             new EnumMapping<>(Immovable.class, io.drover.proto.v1.Immovable.class);
 
     private DrainPolicyCodec() {}

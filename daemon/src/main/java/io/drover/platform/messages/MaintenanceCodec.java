@@ -1,7 +1,11 @@
 package io.drover.platform.messages;
 
+import io.drover.model.DrainPolicy;
+import io.drover.model.Immovable;
 import io.drover.model.Maintenance;
 import io.drover.model.Maintenance.Setback;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenanceOrder;
 import io.drover.model.NodeId;
 import io.drover.model.OlderSentences;
 import io.drover.proto.v1.MaintenanceRecord;
@@ -52,5 +56,43 @@ public final class MaintenanceCodec {
                 failed,
                 message.getPaused(),
                 message.hasChangedAt() ? Optional.of(Times.fromProto(message.getChangedAt())) : Optional.empty());
+    }
+
+    public static io.drover.proto.v1.MaintenanceLead toProto(MaintenanceLead lead) {
+        var message = io.drover.proto.v1.MaintenanceLead.newBuilder().setNote(lead.note());
+        lead.heardAt().map(Times::toProto).ifPresent(message::setHeardAt);
+        lead.order().ifPresent(order -> {
+            message.getOrderBuilder()
+                    .setActor(order.actor())
+                    .setRequestId(order.requestId())
+                    .setAt(Times.toProto(order.at()))
+                    .setImmovable(
+                            DrainPolicyCodec.IMMOVABLE.toProto(order.policy().immovable()))
+                    .setLeaveOthers(order.policy().leavesOthers())
+                    .setMaxFailures(order.maxFailures())
+                    .setLimit(Times.toProto(order.limit()));
+            order.until().map(Times::toProto).ifPresent(message.getOrderBuilder()::setUntil);
+        });
+        return message.build();
+    }
+
+    public static MaintenanceLead fromProto(io.drover.proto.v1.MaintenanceLead message) {
+        return new MaintenanceLead(
+                message.hasOrder() ? Optional.of(fromProto(message.getOrder())) : Optional.empty(),
+                message.hasHeardAt() ? Optional.of(Times.fromProto(message.getHeardAt())) : Optional.empty(),
+                message.getNote());
+    }
+
+    private static MaintenanceOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {
+        Immovable immovable =
+                DrainPolicyCodec.IMMOVABLE.find(message.getImmovable()).orElse(Immovable.FAIL);
+        return new MaintenanceOrder(
+                message.getActor(),
+                message.getRequestId(),
+                Times.fromProto(message.getAt()),
+                message.hasUntil() ? Optional.of(Times.fromProto(message.getUntil())) : Optional.empty(),
+                new DrainPolicy(false, message.getLeaveOthers(), immovable),
+                message.getMaxFailures(),
+                Times.fromProto(message.getLimit()));
     }
 }

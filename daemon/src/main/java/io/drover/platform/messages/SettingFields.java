@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
+import io.drover.model.MaintenanceWindow;
 import io.drover.model.NodeId;
 import io.drover.model.ReadySign;
 import io.drover.model.SettingDefinition;
@@ -46,6 +47,7 @@ public final class SettingFields {
             Object value = values.get(setting.name());
             // Older agents refuse a request with a field that they do not know, and "nothing" needs none.
             boolean isNothing = ReadySign.NONE.equals(value)
+                    || MaintenanceWindow.NONE.equals(value)
                     || (Duration.ZERO.equals(value) && setting.byDefault().equals(Optional.of(Duration.ZERO)));
             if (value != null && !isNothing) {
                 message.setField(field, toField(value, field));
@@ -77,8 +79,8 @@ public final class SettingFields {
         } else if (value instanceof Enum<?> constant) {
             return field.getEnumType()
                     .findValueByName(prefix(field.getEnumType().getValues().get(0)) + constant.name());
-        } else if (value instanceof ReadySign sign) {
-            return sign.text();
+        } else if (value instanceof ReadySign || value instanceof MaintenanceWindow) {
+            return value.toString();
         }
         return value instanceof List<?> names
                 ? names.stream().map(Object::toString).toList()
@@ -101,7 +103,7 @@ public final class SettingFields {
                             setting.type() == NodeId.class ? new NodeId((String) name) : new VmId((String) name))
                     .toList();
         }
-        return setting.type() == ReadySign.class ? new ReadySign((String) value) : value;
+        return value instanceof String text ? setting.parse(text) : value;
     }
 
     /** The first word of each enum is its prefix, followed by UNSPECIFIED. */

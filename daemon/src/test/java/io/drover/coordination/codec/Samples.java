@@ -23,6 +23,8 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.MachineSpec;
 import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenanceOrder;
 import io.drover.model.MigrationFigures;
 import io.drover.model.MigrationResult;
 import io.drover.model.MoveKind;
@@ -264,18 +266,39 @@ final class Samples {
                         1_000,
                         true,
                         Racks.of(List.of(new Rack("r1", "north", List.of(HV1), 2_000, 3_000)))))
-                .withMaintenance(new Maintenance(
-                        3,
-                        "admin",
-                        List.of(HV1),
-                        Maintenance.Stage.WORKING,
-                        2,
-                        List.of(new NodeId("hv2")),
-                        Map.of(
-                                new NodeId("hv3"),
-                                new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "exited with 1")),
-                        true,
-                        Optional.of(Instant.ofEpochSecond(1_800_000_000))))
+                .withMaintenance(
+                        new Maintenance(
+                                3,
+                                "admin",
+                                List.of(HV1),
+                                Maintenance.Stage.WORKING,
+                                2,
+                                List.of(new NodeId("hv2")),
+                                Map.of(
+                                        new NodeId("hv3"),
+                                        new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "exited with 1")),
+                                true,
+                                Optional.of(Instant.ofEpochSecond(1_800_000_000))),
+                        new MaintenanceLead(
+                                Optional.of(new MaintenanceOrder(
+                                        "admin",
+                                        "r1",
+                                        AT,
+                                        Optional.of(AT.plusSeconds(60)),
+                                        new DrainPolicy(false, true, Immovable.SAVE),
+                                        1,
+                                        Duration.ofHours(2))),
+                                Optional.of(AT),
+                                "it waits"))
+                .with(Map.of(
+                        "maintenance.window",
+                        "sat 02:00-06:00 UTC",
+                        "maintenance.immovable",
+                        "save",
+                        "maintenance.leaveOthers",
+                        "true",
+                        "maintenance.limit",
+                        "2h"))
                 .withForcedQuorum(Optional.of(
                         new ForcedQuorum(NodeId.setOf(List.of("hv1", "hv2")), NodeId.setOf(List.of("hv3")), "fire")));
     }
