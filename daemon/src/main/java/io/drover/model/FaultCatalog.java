@@ -236,6 +236,20 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.VM_RESTARTED, vm, text).affecting(List.of(last.node()), List.of());
     }
 
+    public static Fault maintenanceStopped(Maintenance run, String why) {
+        return Fault.of(
+                        FaultKind.MAINTENANCE_STOPPED,
+                        "",
+                        "the maintenance run has stopped at " + run.current() + explained(why))
+                .affecting(run.pending(), List.of());
+    }
+
+    public static Fault maintenanceFailed(NodeId node, String why) {
+        String text =
+                "the maintenance of " + node + " has failed: " + why + "; once it is well: drover node resume " + node;
+        return Fault.of(FaultKind.MAINTENANCE_FAILED, node, text);
+    }
+
     /** The time is the subject, so that each run is told once. */
     public static Fault maintenanceEnded(Maintenance run, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
@@ -255,12 +269,15 @@ public final class FaultCatalog {
             case CHECK_HOST ->
                 "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject;
             case CLEAR_QUARANTINE -> "find out why it was lost so often, then: drover node clear-quarantine " + subject;
-            case DRAIN_AGAIN -> "make room for what could not move, then: drover node drain " + subject;
+            case DRAIN_AGAIN ->
+                "see what keeps its VMs there, and decide about them with --immovable: drover node drain " + subject
+                        + " --dry-run";
             case SEE_EVENTS -> "see what happened there: drover events --node " + subject;
             case CHECK_STORAGE -> CHECK_STORAGE;
             case GRANT_ACCESS -> GRANT_ACCESS;
             case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
+            case RESUME_MAINTENANCE -> "go on: drover maintenance resume; or end it: drover maintenance cancel";
             case MEND_RULE -> "make room, or change the rule";
             case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
             case SEE_CONSOLE -> "look at its console";

@@ -88,6 +88,10 @@ public enum FaultKind implements Labelled {
     /** A host has a registration of a VM that lives elsewhere, and cannot take that VM. */
     STALE_REGISTRATION(Severity.WARNING, FaultRemedy.NONE),
 
+    /** A maintenance run has hosts left, and nobody leads it or has paused it. */
+    MAINTENANCE_STOPPED(Severity.WARNING, FaultRemedy.RESUME_MAINTENANCE),
+    /** A host has failed in a maintenance run that the cluster has led, and is still out of service. */
+    MAINTENANCE_FAILED(Severity.WARNING, FaultRemedy.RESUME_NODE),
     /** News: a VM runs again after a crash. */
     VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
 

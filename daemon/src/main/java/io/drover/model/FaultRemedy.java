@@ -55,8 +55,10 @@ public enum FaultRemedy implements Labelled {
     /** Make room, and repeat the drain. */
     DRAIN_AGAIN,
 
-    /** Resume the VM's node. */
+    /** Resume the node, or that of the VM. */
     RESUME_NODE,
+    /** Go on with the maintenance run, or cancel it. */
+    RESUME_MAINTENANCE,
 
     /** Make room, or change the rule. */
     MEND_RULE,

@@ -1,11 +1,11 @@
 package io.drover.engine.maintenance;
 
-/** One of the operator's two commands. Only the run's leader knows their text, which may hold secrets. */
+/** One of a run's two commands. Only whoever runs them knows their text, which may hold secrets. */
 public enum Chore {
     COMMAND,
     REBOOT_COMMAND;
 
-    String text() {
+    public String text() {
         return this == COMMAND ? "the command" : "the reboot command";
     }
 }

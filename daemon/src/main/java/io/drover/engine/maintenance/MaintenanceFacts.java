@@ -6,5 +6,11 @@ package io.drover.engine.maintenance;
  * @param nowNanos a monotonic time of any origin
  * @param result of the last step
  * @param cluster as it was seen after that step
+ * @param isLate whether the time has passed after which no host is begun
  */
-public record MaintenanceFacts(long nowNanos, StepResult result, ClusterSight cluster) {}
+public record MaintenanceFacts(long nowNanos, StepResult result, ClusterSight cluster, boolean isLate) {
+    /** Creates the facts of a run that may take any time. */
+    public MaintenanceFacts(long nowNanos, StepResult result, ClusterSight cluster) {
+        this(nowNanos, result, cluster, false);
+    }
+}

@@ -22,7 +22,7 @@ public sealed interface MaintenanceStep {
     /** Wait for the end of a drain. It ends as {@link StepResult.Finished}. */
     record Follow(OperationId drain) implements MaintenanceStep {}
 
-    /** Run one of the operator's commands for a host. It ends as {@link StepResult.Exited}. */
+    /** Run one of the operator's commands for a host. It ends as {@link StepResult.Exited}, unless the host's agent runs it and does not answer. */
     record Execute(NodeId node, Chore chore) implements MaintenanceStep {}
 
     /** Resume a node and bring its VMs back at once. It ends as {@link StepResult.Begun}, or without an operation as {@link StepResult.None}. */
@@ -66,6 +66,8 @@ public sealed interface MaintenanceStep {
         TOO_MANY_FAILURES,
         /** The cluster could not spare the current host within the limit. */
         HOST_IS_NEEDED,
+        /** The time has passed after which no host is begun. */
+        TOO_LATE,
         /** Somebody has cancelled the run, or taken it over. */
         TAKEN_AWAY,
         /** The cluster has refused or not answered a call that the run cannot do without. */

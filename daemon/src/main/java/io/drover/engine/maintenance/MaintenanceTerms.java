@@ -2,10 +2,11 @@ package io.drover.engine.maintenance;
 
 import io.drover.model.DrainPolicy;
 import io.drover.model.Immovable;
+import io.drover.model.MaintenanceOrder;
 import java.time.Duration;
 
 /**
- * What an operator asks of a run. It is not stored, so whoever resumes the run says it again.
+ * What an operator asks of a run. A process that resumes a run is told it again.
  *
  * @param maxFailures the run stops when more hosts than this have failed; at least 0
  * @param limit the longest time for a command, for a drain and for each wait
@@ -18,6 +19,11 @@ public record MaintenanceTerms(DrainPolicy policy, Reboots reboots, int maxFailu
         ALWAYS,
         /** The reboot command does, if the command's exit code asks for that. */
         ON_REQUEST
+    }
+
+    /** Returns the terms of a run that the cluster leads. */
+    public static MaintenanceTerms of(MaintenanceOrder order) {
+        return new MaintenanceTerms(order.policy(), Reboots.ON_REQUEST, order.maxFailures(), order.limit());
     }
 
     /** Whether VMs that cannot leave run on until the command says that the host needs a reboot. */

@@ -70,7 +70,10 @@ public final class NextStep {
         } else if (turn instanceof Turn.BeforeCommand before) {
             return spareAgain(before.chore());
         } else if (turn instanceof Turn.Executing executing) {
-            return exited(executing, (StepResult.Exited) result);
+            // The host may have rebooted meanwhile. The update then says whether it needs another reboot.
+            return result instanceof StepResult.Exited exit
+                    ? exited(executing, exit)
+                    : enter(new Turn.BeforeCommand(Chore.COMMAND));
         } else if (turn instanceof Turn.Returning) {
             return takeBack();
         } else if (turn instanceof Turn.Resuming resuming) {
@@ -110,6 +113,9 @@ public final class NextStep {
     }
 
     private MaintenanceStep spare(StepResult result) {
+        if (facts.isLate()) {
+            return new End(Ending.TOO_LATE, "");
+        }
         Optional<String> lack = result instanceof StepResult.Failed failed
                 ? Optional.of(failed.why())
                 : missing(MaintenanceChecks::lackOfQuorum);

@@ -35,7 +35,7 @@ public sealed interface StepResult {
      */
     record Exited(int code, String text) implements StepResult {
         /** 3010 is Windows' code for "done, but a reboot is needed". The single byte of other systems leaves 194 of it. */
-        boolean asksForReboot() {
+        public boolean asksForReboot() {
             return code == 3010 || code == 194;
         }
     }

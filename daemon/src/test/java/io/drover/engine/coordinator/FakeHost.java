@@ -53,6 +53,7 @@ public final class FakeHost {
     private boolean queuesStarts;
     private boolean keepsSavedGuests;
     private boolean runsQemu;
+    private boolean updatesHost;
     private HostAbilities abilities = HostAbilities.UNKNOWN;
     private int featureLevel = FeatureLevel.NEWEST;
     private boolean leaving;
@@ -347,6 +348,10 @@ public final class FakeHost {
         runsQemu = true;
     }
 
+    public void updatesItself() {
+        updatesHost = true;
+    }
+
     public void slow() {
         agent.slow();
     }
@@ -394,7 +399,14 @@ public final class FakeHost {
                         remembersOtherRecords),
                 new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults),
                 new AbilityReport(
-                        abilities, featureLevel, queuesStarts, keepsSavedGuests, "fake/tcp", runsQemu, isLikeHyperv()),
+                        abilities,
+                        featureLevel,
+                        queuesStarts,
+                        keepsSavedGuests,
+                        "fake/tcp",
+                        runsQemu,
+                        isLikeHyperv(),
+                        updatesHost),
                 "test",
                 id + ":7000",
                 id + ":8000",

@@ -53,6 +53,14 @@ public final class Intake {
             return SettingRequests.configure(view, configure);
         } else if (request instanceof Request.SetMaintenance set) {
             return MaintenanceRequests.set(view, set);
+        } else if (request instanceof Request.RunnerLives lives) {
+            return MaintenanceRequests.hear(view, lives);
+        } else if (request instanceof Request.NoteMaintenance note) {
+            return MaintenanceRequests.note(view, note);
+        } else if (request instanceof Request.StartMaintenance start) {
+            return MaintenanceOrders.start(view, start);
+        } else if (request instanceof Request.ResumeMaintenance resume) {
+            return MaintenanceOrders.resume(view, resume);
         } else if (request instanceof Request.Arm arm) {
             return Arming.arm(view, arm);
         } else if (request instanceof Request.Disarm disarm) {

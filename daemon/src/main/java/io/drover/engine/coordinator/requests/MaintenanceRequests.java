@@ -3,13 +3,16 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
 import io.drover.model.EventKind;
 import io.drover.model.Limits;
 import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
 import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
+import io.drover.model.text.Summaries;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -24,7 +27,7 @@ final class MaintenanceRequests {
 
     static Verdict set(ClusterView view, Request.SetMaintenance request) {
         String what = "the maintenance run is not changed";
-        Optional<Maintenance> stored = view.settings().maintenance();
+        Optional<Maintenance> stored = view.settings().maintenanceRun();
         Maintenance next = request.next().withChangedAt(stored.flatMap(Maintenance::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
         if (!isRepeated && next.revision() != stored.map(Maintenance::revision).orElse(0L) + 1) {
@@ -47,13 +50,57 @@ final class MaintenanceRequests {
         Round round = new Round(view);
         if (!isRepeated) {
             round.put(
-                    view.settings().withMaintenance(next.withChangedAt(Optional.of(view.now()))),
+                    view.settings()
+                            .withMaintenance(
+                                    next.withChangedAt(Optional.of(view.now())), leadAfter(view.settings(), next)),
                     Reason.of(
                                     Severity.INFO,
                                     EventKind.MAINTENANCE,
                                     Reason.CLUSTER,
                                     "maintenance: " + text(next) + Verdicts.because(request.context()))
                             .by(request.context().actor()));
+        }
+        return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    /** A run that is paused, given free or ended keeps its order and its note. A process that takes it up has neither. */
+    private static MaintenanceLead leadAfter(ClusterSettings settings, Maintenance next) {
+        Maintenance before = settings.maintenanceRun().orElse(Maintenance.NONE);
+        MaintenanceLead lead = settings.maintenanceLead();
+        boolean hasMovedOn = before.stage() != next.stage() || !before.pending().equals(next.pending());
+        MaintenanceLead kept = hasMovedOn ? lead.withNote("") : lead;
+        if (next.runner().isEmpty()) {
+            return kept.withHeardAt(Optional.empty());
+        }
+        return next.runner().equals(before.runner()) ? kept : MaintenanceLead.NONE;
+    }
+
+    static Verdict hear(ClusterView view, Request.RunnerLives request) {
+        MaintenanceLead lead = view.settings().maintenanceLead().withHeardAt(Optional.of(view.now()));
+        return ofRunner(view, request.context(), request.runner(), lead);
+    }
+
+    static Verdict note(ClusterView view, Request.NoteMaintenance request) {
+        String note = Summaries.cut(request.note(), TEXT_MAX);
+        return ofRunner(
+                view,
+                request.context(),
+                Maintenance.CLUSTER,
+                view.settings().maintenanceLead().withNote(note),
+                Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, "maintenance: " + request.note()));
+    }
+
+    private static Verdict ofRunner(
+            ClusterView view, Request.Context context, String runner, MaintenanceLead lead, Reason... reasons) {
+        Maintenance run = view.settings().maintenanceRun().orElse(Maintenance.NONE);
+        if (runner.isEmpty() || !run.runner().equals(runner)) {
+            return Verdicts.refused("nothing is noted", "the maintenance run has another leader, or none");
+        } else if (context.dryRun()) {
+            return new Verdict.Planned(Plan.EMPTY);
+        }
+        Round round = new Round(view);
+        if (!lead.equals(view.settings().maintenanceLead())) {
+            round.put(view.settings().withMaintenance(run, lead), reasons);
         }
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
     }

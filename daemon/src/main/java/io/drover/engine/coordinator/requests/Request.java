@@ -4,6 +4,7 @@ import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.DrainPolicy;
 import io.drover.model.FailbackMode;
+import io.drover.model.Immovable;
 import io.drover.model.Maintenance;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -12,7 +13,9 @@ import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.SortedSet;
@@ -123,6 +126,32 @@ public sealed interface Request {
      * @param next its revision must follow the stored one
      */
     record SetMaintenance(Context context, Maintenance next) implements Request {}
+
+    /** Note that the process which leads the maintenance run lives. */
+    record RunnerLives(Context context, String runner) implements Request {}
+
+    /** Note what the maintenance run that the cluster leads waits for, or why it stops. */
+    record NoteMaintenance(Context context, String note) implements Request {}
+
+    /**
+     * Have the cluster lead a maintenance run. What is empty is taken from the settings.
+     *
+     * @param nodes empty for all hosts that are up
+     * @param at empty for now
+     */
+    record StartMaintenance(
+            Context context,
+            List<NodeId> nodes,
+            Optional<Instant> at,
+            Optional<Instant> until,
+            Optional<Immovable> immovable,
+            Optional<Boolean> leaveOthers,
+            int maxFailures,
+            Optional<Duration> limit)
+            implements Request {}
+
+    /** Have the cluster go on with a maintenance run; with {@code force}, also if a process may still lead it. */
+    record ResumeMaintenance(Context context, boolean force) implements Request {}
 
     /** Raise the feature level to the newest, if all nodes know it. */
     record CommitUpgrade(Context context) implements Request {}

@@ -2,10 +2,14 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FaultCatalog;
 import io.drover.model.LeaseTerms;
+import io.drover.model.MaintenanceWindow;
+import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +20,12 @@ public final class Advice {
     private Advice() {}
 
     public static List<String> of(ClusterView view) {
-        return Stream.of(onWitness(view), onLease(view.settings().lease()), onFaults(view), onSpareRoom(view))
+        return Stream.of(
+                        onWitness(view),
+                        onLease(view.settings().lease()),
+                        onFaults(view),
+                        onSpareRoom(view),
+                        onWindow(view))
                 .flatMap(Optional::stream)
                 .toList();
     }
@@ -50,5 +59,16 @@ public final class Advice {
                 ? Optional.empty()
                 : SpareRoom.shortage(view)
                         .map(why -> "the spare room is in use while a host is out of service: " + why);
+    }
+
+    private static Optional<String> onWindow(ClusterView view) {
+        List<NodeId> unable = view.nodes().values().stream()
+                .filter(NodeView::lacksUpdateCommands)
+                .map(NodeView::id)
+                .toList();
+        return unable.isEmpty() || view.settings().maintenance().window().equals(MaintenanceWindow.NONE)
+                ? Optional.empty()
+                : Optional.of("the maintenance window will pass unused, because no update command is configured on "
+                        + Summaries.names(unable) + "; see: drover maintenance start --dry-run");
     }
 }

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
@@ -11,6 +12,7 @@ import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.Doubt;
 import io.drover.model.Fault;
 import io.drover.model.FaultCatalog;
+import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
@@ -87,6 +89,27 @@ final class ClusterProblems {
         }
         RuleStates.broken(view)
                 .forEach(broken -> problems.add(FaultCatalog.ruleBroken(broken.rule(), broken.where(), broken.why())));
+        return problems;
+    }
+
+    /** Returns what a maintenance run has left undone. */
+    static List<Fault> ofMaintenance(ClusterView view) {
+        MaintenanceState state = new MaintenanceState(view);
+        Maintenance run = state.run();
+        List<NodeId> failed = state.leftDrained();
+        List<Fault> problems = new ArrayList<>();
+        run.failed().forEach((node, setback) -> {
+            if (failed.contains(node)) {
+                problems.add(FaultCatalog.maintenanceFailed(node, setback.why()));
+            }
+        });
+        if (state.isRunnerSilent()) {
+            problems.add(FaultCatalog.maintenanceStopped(run, run.runner() + " gives no sign of life"));
+        } else if (state.isBrokenOff()) {
+            problems.add(FaultCatalog.maintenanceStopped(run, "its process has ended, and the host is still drained"));
+        } else if (state.isGivenUp() && failed.isEmpty()) {
+            problems.add(FaultCatalog.maintenanceStopped(run, state.lead().note()));
+        }
         return problems;
     }
 

@@ -43,6 +43,7 @@ public record Diagnosis(
         view.nodes().values().forEach(node -> NodeProblems.of(node, view).ifPresent(problems::add));
         problems.addAll(ClusterProblems.ofStorage(view));
         problems.addAll(ClusterProblems.ofDevices(view));
+        problems.addAll(ClusterProblems.ofMaintenance(view));
 
         VmStates states = new VmStates(view);
         Map<VmId, VmStates.Condition> conditions = new HashMap<>();
@@ -61,7 +62,10 @@ public record Diagnosis(
         view.nodes()
                 .values()
                 .forEach(node -> NodeProblems.ofWindowsCluster(node, view).ifPresent(problems::add));
-        view.settings().maintenance().flatMap(run -> recentEnd(run, view.now())).ifPresent(news::add);
+        view.settings()
+                .maintenanceRun()
+                .flatMap(run -> recentEnd(run, view.now()))
+                .ifPresent(news::add);
         return new Diagnosis(quorum, Collections.unmodifiableMap(conditions), List.copyOf(problems), List.copyOf(news));
     }
 

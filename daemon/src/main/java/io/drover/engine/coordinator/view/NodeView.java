@@ -129,4 +129,10 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
     public HostAbilities abilities() {
         return isReported() ? heard.orElseThrow().report().abilities().host() : HostAbilities.UNKNOWN;
     }
+
+    /** Whether its report says that the cluster cannot update its host. */
+    public boolean lacksUpdateCommands() {
+        return !record.witness()
+                && report().filter(said -> !said.abilities().updatesHost()).isPresent();
+    }
 }

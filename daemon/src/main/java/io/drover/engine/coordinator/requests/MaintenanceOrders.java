@@ -1,0 +1,234 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.DrainPolicy;
+import io.drover.model.ErrorKind;
+import io.drover.model.EventKind;
+import io.drover.model.FeatureLevel;
+import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenanceOrder;
+import io.drover.model.MaintenancePolicy;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
+import io.drover.model.RequestError;
+import io.drover.model.Severity;
+import io.drover.model.TimeOrder;
+import io.drover.model.text.Summaries;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Decides whether the cluster takes on a maintenance run. Pure. */
+public final class MaintenanceOrders {
+    private static final String NOT_BEGUN = "no maintenance run was begun";
+
+    private MaintenanceOrders() {}
+
+    /** Returns the request that begins the window's run, if the window is open and no run has used it. */
+    public static Optional<Request.StartMaintenance> ofWindow(ClusterView view) {
+        Request.Context context = new Request.Context("the maintenance window", "", false, "");
+        return new MaintenanceState(view)
+                .nextWindow()
+                .filter(span -> !span.from().isAfter(view.now()))
+                .map(span -> new Request.StartMaintenance(
+                        context,
+                        List.of(),
+                        Optional.empty(),
+                        Optional.of(span.until()),
+                        Optional.empty(),
+                        Optional.empty(),
+                        0,
+                        Optional.empty()));
+    }
+
+    static Verdict start(ClusterView view, Request.StartMaintenance request) {
+        MaintenanceState last = new MaintenanceState(view);
+        MaintenanceOrder order = order(view, request);
+        if (!order.requestId().isEmpty()
+                && last.lead().order().map(MaintenanceOrder::requestId).equals(Optional.of(order.requestId()))) {
+            return unchanged(view);
+        }
+        List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
+        return unlessFree(last)
+                .or(() -> unlessTimely(order))
+                .or(() -> unlessInService(view, hosts))
+                .or(() -> unlessAble(view, NOT_BEGUN, hosts))
+                .orElseGet(() -> taken(
+                        view,
+                        request.context(),
+                        last.run().followedBy(hosts),
+                        order,
+                        "updates " + Summaries.all(hosts) + (hosts.size() > 1 ? ", one after the other" : "")));
+    }
+
+    private static MaintenanceOrder order(ClusterView view, Request.StartMaintenance request) {
+        MaintenancePolicy usual = view.settings().maintenance();
+        return new MaintenanceOrder(
+                request.context().actor(),
+                request.context().requestId(),
+                TimeOrder.later(request.at().orElse(view.now()), view.now()),
+                request.until(),
+                new DrainPolicy(
+                        false,
+                        request.leaveOthers().orElse(usual.leaveOthers()),
+                        request.immovable().orElse(usual.immovable())),
+                request.maxFailures(),
+                request.limit().orElse(usual.limit()));
+    }
+
+    /** The hosts that the last run did not get to come first. */
+    private static List<NodeId> inTurn(MaintenanceState last) {
+        List<NodeId> up = inService(last.view());
+        return Stream.concat(last.run().pending().stream().filter(up::contains), up.stream())
+                .distinct()
+                .toList();
+    }
+
+    private static List<NodeId> inService(ClusterView view) {
+        return view.nodes().values().stream()
+                .filter(node -> !node.record().witness() && NodeStates.of(node, view) == NodeState.UP)
+                .map(NodeView::id)
+                .toList();
+    }
+
+    /** A bad update must not cost one more host in each window. */
+    private static Optional<Verdict> unlessFree(MaintenanceState last) {
+        if (!last.run().pending().isEmpty() && !last.isGivenUp()) {
+            return Optional.of(Verdicts.refused(
+                    NOT_BEGUN,
+                    "the last one has not ended: " + last.run().counts(),
+                    "drover maintenance status",
+                    "to end it: drover maintenance cancel"));
+        }
+        return last.leftDrained().stream()
+                .findFirst()
+                .map(node -> Verdicts.refused(
+                        NOT_BEGUN,
+                        node + " has failed in the last one, and is still out of service",
+                        "mend it, then: drover node resume " + node));
+    }
+
+    private static Optional<Verdict> unlessTimely(MaintenanceOrder order) {
+        return order.until()
+                .filter(until -> !until.isAfter(order.at()))
+                .map(until -> new Verdict.Refused(
+                        RequestError.of(ErrorKind.USAGE, NOT_BEGUN, "it would end before it begins")));
+    }
+
+    private static Optional<Verdict> unlessInService(ClusterView view, List<NodeId> hosts) {
+        List<NodeId> up = inService(view);
+        if (up.size() < 2) {
+            return Optional.of(Verdicts.refused(
+                    NOT_BEGUN, "fewer than two hosts are up, so VMs have nowhere to go", "drover status"));
+        }
+        return hosts.stream()
+                .filter(node -> !up.contains(node))
+                .findFirst()
+                .map(node -> view.node(node).isEmpty()
+                        ? Verdicts.unknownNode(view, node)
+                        : Verdicts.refused(NOT_BEGUN, node + " is no host that is in service", "drover node list"));
+    }
+
+    private static Optional<Verdict> unlessAble(ClusterView view, String what, List<NodeId> hosts) {
+        if (view.settings().featureLevel() < FeatureLevel.OWN_MAINTENANCE) {
+            return Optional.of(Verdicts.refused(
+                    RefusalCode.FEATURE_LEVEL,
+                    what,
+                    "older versions of Drover could not lead it, and the cluster still admits them",
+                    "once all nodes run this version: drover upgrade commit"));
+        } else if (!view.settings().failover().isArmed(view.now())) {
+            return Optional.of(Verdicts.refused(what, "the cluster is disarmed", "drover arm"));
+        }
+        List<NodeId> unable = hosts.stream()
+                .filter(node ->
+                        view.node(node).filter(NodeView::lacksUpdateCommands).isPresent())
+                .toList();
+        return unable.isEmpty()
+                ? Verdicts.unlessRunning(view, what)
+                : Optional.of(Verdicts.refused(
+                        what,
+                        "no update command is configured on " + Summaries.names(unable),
+                        "on Windows: Install-Drover.ps1 -WindowsUpdate; on Linux: drover-update --enable",
+                        "or bring your own: drover maintenance run --command C"));
+    }
+
+    static Verdict resume(ClusterView view, Request.ResumeMaintenance request) {
+        String what = "nothing was changed";
+        MaintenanceState last = new MaintenanceState(view);
+        Maintenance run = last.run();
+        Optional<MaintenanceOrder> open = view.settings().openOrder();
+        if (run.pending().isEmpty()) {
+            return Verdicts.refused(what, "no maintenance run is under way", "drover maintenance status");
+        } else if (open.isPresent()) {
+            return run.isPaused() ? taken(view, request.context(), run, open.get(), "goes on") : unchanged(view);
+        } else if (!run.runner().isEmpty() && !last.isRunnerSilent() && !request.force()) {
+            return Verdicts.refused(
+                    what, "the run belongs to " + run.runner(), "if that process has ended, add --force");
+        }
+        MaintenancePolicy usual = view.settings().maintenance();
+        Optional<MaintenanceOrder> former = last.lead().order();
+        // The failures so far have been seen by whoever asks.
+        MaintenanceOrder order = new MaintenanceOrder(
+                request.context().actor(),
+                request.context().requestId(),
+                view.now(),
+                Optional.empty(),
+                former.map(MaintenanceOrder::policy).orElse(usual.drainPolicy()),
+                Math.max(
+                        (int) run.failures(),
+                        former.map(MaintenanceOrder::maxFailures).orElse(0)),
+                former.map(MaintenanceOrder::limit).orElse(usual.limit()));
+        return unlessAble(view, what, run.pending())
+                .orElseGet(() ->
+                        taken(view, request.context(), run, order, "goes on with " + Summaries.all(run.pending())));
+    }
+
+    private static Verdict unchanged(ClusterView view) {
+        return new Verdict.Accepted(new Round(view).together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    private static Verdict taken(
+            ClusterView view, Request.Context context, Maintenance run, MaintenanceOrder order, String does) {
+        String text = does
+                + (order.at().isAfter(view.now()) ? ", from " + order.at().truncatedTo(ChronoUnit.SECONDS) : "")
+                + order.until()
+                        .map(until -> ", and begins no host after " + until.truncatedTo(ChronoUnit.SECONDS))
+                        .orElse("");
+        Round round = new Round(view);
+        round.put(
+                view.settings()
+                        .withMaintenance(
+                                run.ledBy(Maintenance.CLUSTER).revised().withChangedAt(Optional.of(view.now())),
+                                MaintenanceLead.NONE.withOrder(Optional.of(order))),
+                Reason.of(Severity.INFO, EventKind.MAINTENANCE, Reason.CLUSTER, text + Verdicts.because(context))
+                        .by(context.actor()));
+        List<String> obstacles = context.dryRun() ? obstacles(view, context, run.pending(), order) : List.of();
+        return new Verdict.Accepted(
+                round.together(Optional.empty()), Optional.empty(), Plan.EMPTY.withNotes(obstacles));
+    }
+
+    private static List<String> obstacles(
+            ClusterView view, Request.Context dryRun, List<NodeId> hosts, MaintenanceOrder order) {
+        List<String> found = new ArrayList<>();
+        for (NodeId host : hosts) {
+            Request.Drain drain = new Request.Drain(dryRun, host, Optional.empty(), Optional.empty(), order.policy());
+            if (NodeRequests.drain(view, drain) instanceof Verdict.Planned planned) {
+                planned.plan()
+                        .blocked()
+                        .forEach(each ->
+                                found.add(host + ": " + each.vm().orElseThrow() + " would stay: " + each.why()));
+            }
+        }
+        return found;
+    }
+}

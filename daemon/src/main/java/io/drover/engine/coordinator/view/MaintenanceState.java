@@ -1,0 +1,83 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenanceWindow;
+import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
+import io.drover.model.NodeRecord;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** How the cluster's maintenance run stands. Pure. */
+public record MaintenanceState(ClusterView view) {
+    public Maintenance run() {
+        return view.settings().maintenanceRun().orElse(Maintenance.NONE);
+    }
+
+    public MaintenanceLead lead() {
+        return view.settings().maintenanceLead();
+    }
+
+    /** Whether a process has the run, and has stopped giving signs of life. */
+    public boolean isRunnerSilent() {
+        return !run().pending().isEmpty() && lead().isSilent(view.since(), view.now());
+    }
+
+    /** Whether the cluster has stopped its own run between two hosts, without being asked to. A new one may replace it. */
+    public boolean isGivenUp() {
+        return isWithoutLeader()
+                && lead().order().isPresent()
+                && run().stage() == Maintenance.Stage.WAITING
+                && !run().isPaused();
+    }
+
+    /** Whether the run's leader has left in the middle of a host's turn, which is still out of service for that. */
+    public boolean isBrokenOff() {
+        return isWithoutLeader() && run().stage() != Maintenance.Stage.WAITING && isStillDrained(run().current());
+    }
+
+    private boolean isWithoutLeader() {
+        return run().runner().isEmpty() && !run().pending().isEmpty();
+    }
+
+    /** Returns the hosts that have failed in a run of the cluster's own, and have been out of service since. */
+    public List<NodeId> leftDrained() {
+        return run().failed().entrySet().stream()
+                .filter(failed ->
+                        lead().order().isPresent() && failed.getValue().kind() == Maintenance.Setback.Kind.FAILED)
+                .map(Map.Entry::getKey)
+                .filter(this::isStillDrained)
+                .toList();
+    }
+
+    private boolean isStillDrained(NodeId node) {
+        return view.node(node)
+                .map(NodeView::record)
+                .filter(record -> record.mode() == NodeMode.PAUSED)
+                .flatMap(NodeRecord::drainOperation)
+                .filter(drain -> !isAfterTheRun(drain))
+                .isPresent();
+    }
+
+    private boolean isAfterTheRun(OperationId id) {
+        Operation drain = view.operations().get(id);
+        return drain != null
+                && run().runner().isEmpty()
+                && run().changedAt().filter(drain.createdAt()::isAfter).isPresent();
+    }
+
+    /** Returns the open or next opening of the window that no run has used; empty if there is no window. */
+    public Optional<MaintenanceWindow.Span> nextWindow() {
+        MaintenanceWindow window = view.settings().maintenance().window();
+        return window.next(view.now())
+                .flatMap(span -> run().changedAt()
+                                .filter(at -> !at.isBefore(span.from()))
+                                .isPresent()
+                        ? window.next(span.until())
+                        : Optional.of(span));
+    }
+}

@@ -1,0 +1,136 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.FakeHost;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.model.FailbackMode;
+import io.drover.model.Fault;
+import io.drover.model.FeatureLevel;
+import io.drover.model.Maintenance;
+import io.drover.model.NodeId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Runs that the cluster leads, and what the status says of runs that nobody leads. */
+class MaintenanceOrdersTest {
+    private static final NodeId HV1 = new NodeId("hv1");
+
+    /** Its clock begins on a Tuesday, at midnight. */
+    private final ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 4);
+
+    @BeforeEach
+    void hostsCanUpdateThemselves() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.hosts().values().forEach(FakeHost::updatesItself);
+        cluster.ticks(2);
+    }
+
+    private static Request start(Request.Context context) {
+        return new Request.StartMaintenance(
+                context,
+                List.of(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                Optional.empty(),
+                0,
+                Optional.empty());
+    }
+
+    private Maintenance run() {
+        return new MaintenanceState(cluster.view()).run();
+    }
+
+    private void store(Maintenance next) {
+        cluster.ask(new Request.SetMaintenance(Requests.ADMIN, next.revised()));
+    }
+
+    private List<String> problems() {
+        ClusterView view = cluster.view();
+        return Diagnosis.of(view, Validation.NONE, vm -> Optional.empty()).problems().stream()
+                .map(Fault::key)
+                .toList();
+    }
+
+    @Test
+    void aRepeatedRequestBeginsOneRunAndAnotherIsRefused() {
+        cluster.ask(start(Requests.repeatable("one")));
+
+        assertThat(cluster.ask(start(Requests.repeatable("one")))).isInstanceOf(Verdict.Accepted.class);
+        assertThat(cluster.refused(start(Requests.repeatable("two"))).why()).contains("has not ended");
+        assertThat(run().revision()).isOne();
+        assertThat(run().pending()).hasSize(3);
+    }
+
+    @Test
+    void aHostWithoutCommandsIsNamedBeforeAnythingIsDrained() {
+        cluster.host("hv4", 64).ticks(5);
+
+        assertThat(cluster.refused(start(Requests.ADMIN)).why()).isEqualTo("no update command is configured on hv4");
+    }
+
+    @Test
+    void eachWindowHasOneRunThatBeginsWithTheHostsThatWereLeft() {
+        cluster.settings(cluster.settings().with(Map.of("maintenance.window", "tue 01:00-02:00 UTC")));
+        assertThat(MaintenanceOrders.ofWindow(cluster.view())).isEmpty();
+
+        cluster.skip(Duration.ofHours(1)).ticks(2);
+        cluster.ask(MaintenanceOrders.ofWindow(cluster.view()).orElseThrow());
+        assertThat(cluster.settings().openOrder().orElseThrow().until())
+                .contains(Instant.parse("2030-01-01T02:00:00Z"));
+        store(run().afterSuccess().withRunner(""));
+        assertThat(MaintenanceOrders.ofWindow(cluster.view())).isEmpty();
+        assertThat(problems()).containsExactly("maintenance_stopped/");
+
+        cluster.skip(Duration.ofDays(7)).ticks(2);
+        cluster.ask(MaintenanceOrders.ofWindow(cluster.view()).orElseThrow());
+        assertThat(run().pending()).map(NodeId::value).containsExactly("hv2", "hv3", "hv1");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aHostThatHasFailedIsAProblemAndBarsFurtherRunsUntilItIsResumed() {
+        cluster.ask(start(Requests.ADMIN));
+        cluster.end(cluster.begin(Requests.drain("hv1")));
+        store(run().after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, "exited with 1"))
+                .withRunner(""));
+
+        assertThat(problems()).containsExactly("maintenance_failed/hv1");
+        assertThat(cluster.refused(start(Requests.ADMIN)).why()).contains("hv1 has failed");
+
+        cluster.ask(new Request.Resume(Requests.ADMIN, HV1, FailbackMode.NONE));
+        cluster.ticks(2).ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
+        assertThat(problems()).isEmpty();
+        assertThat(cluster.settings().openOrder().orElseThrow().maxFailures()).isOne();
+    }
+
+    @Test
+    void aProcessThatFallsSilentIsAProblemWithinAMinuteAndTheClusterMayGoOn() {
+        store(Maintenance.NONE.followedBy(List.of(HV1)).ledBy("a terminal"));
+        cluster.skip(Duration.ofHours(1)).ticks(2);
+        assertThat(problems()).as("an older command gives no signs").isEmpty();
+
+        cluster.ask(new Request.RunnerLives(Requests.ADMIN, "a terminal"));
+        cluster.skip(Duration.ofSeconds(30)).ticks(2);
+        assertThat(problems()).isEmpty();
+        assertThat(cluster.refused(new Request.ResumeMaintenance(Requests.ADMIN, false))
+                        .why())
+                .contains("belongs to a terminal");
+
+        cluster.skip(Duration.ofSeconds(15)).ticks(2);
+        assertThat(problems()).containsExactly("maintenance_stopped/");
+        cluster.ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
+        assertThat(problems()).isEmpty();
+    }
+}
