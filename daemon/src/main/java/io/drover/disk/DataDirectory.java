@@ -180,7 +180,8 @@ public final class DataDirectory implements AutoCloseable {
                 config.initialSettings(),
                 config.leaseAddresses(),
                 config.localFolder(),
-                config.moveTargets());
+                config.moveTargets(),
+                config.maintenance());
     }
 
     /** Returns the node's configured name if it differs from the folder's. */

@@ -13,6 +13,7 @@ import io.drover.model.EventKind;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
+import io.drover.model.NodeReport;
 import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
@@ -24,6 +25,7 @@ import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.lease.TimedGuests;
+import io.drover.node.maintenance.HostChores;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
@@ -33,6 +35,7 @@ import io.drover.node.seat.CoordinatorSeat;
 import io.drover.node.seat.FencingRunner;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -75,7 +78,7 @@ public final class Node {
     private final Reporting reporting;
     private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
-    private Consumer<ClusterSettings> settingsListener = settings -> {};
+    private final List<Consumer<ClusterSettings>> settingsListeners = new ArrayList<>();
     private @Nullable GuestKeeper keeper;
     private volatile @Nullable HostFacts facts;
 
@@ -163,7 +166,13 @@ public final class Node {
 
     /** Has the cluster's settings told when they are read and when they change. Call it before {@link #start}. */
     public void tellSettingsTo(Consumer<ClusterSettings> listener) {
-        settingsListener = listener;
+        settingsListeners.add(listener);
+    }
+
+    /** Has maintenance runs include this host, with these chores. Call it before {@link #start}. */
+    public void updateHostBy(HostChores chores) {
+        tellSettingsTo(chores::settingsAre);
+        reporting.updatesHost();
     }
 
     public CoordinatorSeat seat() {
@@ -186,6 +195,11 @@ public final class Node {
     /** Returns the incarnation the node last joined as, or 0 before it joins. Thread-safe. */
     public long incarnation() {
         return incarnation;
+    }
+
+    /** Returns the node's latest report; empty before its first. Thread-safe. */
+    public Optional<NodeReport> lastReport() {
+        return reporting.lastSent();
     }
 
     /** Returns whether the node is currently a member. Thread-safe. */
@@ -246,7 +260,7 @@ public final class Node {
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
             reporting.levelIs(settings.featureLevel());
-            settingsListener.accept(settings);
+            settingsListeners.forEach(listener -> listener.accept(settings));
         });
         joinOnceHypervisorAnswers(true);
     }

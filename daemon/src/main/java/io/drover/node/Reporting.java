@@ -65,6 +65,8 @@ final class Reporting {
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
     private volatile List<String> loginServers = List.of();
     private volatile int ensembleSize;
+    private volatile Optional<NodeReport> lastSent = Optional.empty();
+    private boolean updatesHost;
     private Runnable answered = () -> {};
     private Optional<Subject> subject = Optional.empty();
     private HostLoad load = new HostLoad(0, 0);
@@ -123,6 +125,11 @@ final class Reporting {
     /** See {@link NodeReport#ensembleSize}. Thread-safe. */
     void ensembleSizeIs(int size) {
         ensembleSize = size;
+    }
+
+    /** See {@link AbilityReport#updatesHost}. */
+    void updatesHost() {
+        updatesHost = true;
     }
 
     /** Notes the cluster's feature level. */
@@ -221,7 +228,13 @@ final class Reporting {
         subject.filter(now -> now.keeper.hasLooked()).map(this::next).ifPresent(this::send);
     }
 
+    /** Thread-safe. */
+    Optional<NodeReport> lastSent() {
+        return lastSent;
+    }
+
     private void send(NodeReport report) {
+        lastSent = Optional.of(report);
         Optional<NodeOrders> own = seat.heard(report);
         if (own.isPresent()) {
             obey(own.get());
@@ -323,7 +336,8 @@ final class Reporting {
                         !ports.moves().hasRegistrations(),
                         now.facts.transport(),
                         now.facts.isQemu(),
-                        ports.moves().hasRegistrations()),
+                        ports.moves().hasRegistrations(),
+                        updatesHost),
                 self.version(),
                 self.grpcAddress(),
                 self.httpAddress(),

@@ -7,6 +7,7 @@ import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.StateWatch;
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.Histories;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -47,6 +48,7 @@ import io.drover.runtime.ensemble.OwnServer;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostPower;
+import io.drover.runtime.maintenance.AgentMaintenance;
 import io.drover.runtime.process.AgentClock;
 import io.drover.runtime.process.Closing;
 import io.drover.runtime.process.EventLoop;
@@ -204,11 +206,14 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 channels::to);
         ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
+        Histories histories = closing.add("histories", new Histories(data.path(), access, clock));
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
+                histories,
                 new ReportServer(node),
                 LeaseWiring.serve(config, lease, networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
+                AgentMaintenance.of(config, node.node(), loop, access, reasons),
                 new HostServer(node)));
         if (!config.isWitness()) {
             services.add(node.migrationService());
@@ -254,6 +259,10 @@ final class Agent implements AutoCloseable {
                         node.node()::ensembleSizeIs)));
         BooleanSupplier isVoter = () -> lease.localVoter().voters().members().contains(config.node());
         closing.add("backups", new ScheduledBackups(data.path(), isVoter, service, clock, reasons).start());
+        closing.add("history keeper", new EventLoop("drover-history", clock, Thread.NORM_PRIORITY))
+                .every(
+                        Duration.ofSeconds(1),
+                        () -> histories.tend(isVoter.getAsBoolean(), node.node().lastReport()));
         Supplier<List<VmId>> newGuests = () -> loop.ask(
                         () -> CompletableFuture.completedFuture(node.node().guestsToAdd()))
                 .join();

@@ -124,6 +124,11 @@ final class AgentAccess implements ClusterAccess {
     }
 
     @Override
+    public NodeId self() {
+        return self;
+    }
+
+    @Override
     public boolean coordinates() {
         return coordinates;
     }
@@ -288,23 +293,15 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<Optional<VmStatus>> vm(String name) {
-        return here(
-                view -> named(view, name).map(vm -> StatusResponses.vm(vm, view).build()));
+        return here(view -> References.named(view, name)
+                .map(vm -> StatusResponses.vm(vm, view).build()));
     }
 
     @Override
     public CompletionStage<ExplainVmResponse> explain(String name) {
-        return here(view -> named(view, name)
+        return here(view -> References.named(view, name)
                 .map(vm -> StatusResponses.explanation(vm, view))
                 .orElseThrow(() -> new RequestException(References.noSuchVm(view, name))));
-    }
-
-    private static Optional<VmRecord> named(ClusterView view, String name) {
-        try {
-            return view.vm(References.vm(view, new VmId(name)));
-        } catch (IllegalArgumentException noValidName) {
-            return Optional.empty();
-        }
     }
 
     @Override

@@ -1,0 +1,199 @@
+package io.drover.node.maintenance;
+
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.MaintenanceFacts;
+import io.drover.engine.maintenance.MaintenanceRun;
+import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.MaintenanceTerms;
+import io.drover.engine.maintenance.NextStep;
+import io.drover.engine.maintenance.StepResult;
+import io.drover.model.ErrorKind;
+import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceOrder;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationId;
+import io.drover.model.OperationState;
+import io.drover.model.RequestException;
+import io.drover.node.port.Loop;
+import io.drover.node.seat.AcceptedRequest;
+import io.drover.node.seat.CoordinatorSeat;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/** Carries out what {@link NextStep} decides, for one order in one coordinator's term. Runs on the node's loop. */
+final class LedRun {
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    /** A single call may be lost, or reach the host before the record of its turn. */
+    private static final Duration SILENCE_TOLD = Duration.ofSeconds(5);
+
+    private final Loop loop;
+    private final CoordinatorSeat seat;
+    private final MaintenanceLeader.Ports ports;
+    private final long epoch;
+    private final MaintenanceOrder order;
+    private final Runnable stopped;
+    private Optional<Instant> unansweredSince = Optional.empty();
+
+    /** Calls {@code stopped} once it leads no more, for whatever reason. */
+    LedRun(
+            Loop loop,
+            CoordinatorSeat seat,
+            MaintenanceLeader.Ports ports,
+            long epoch,
+            MaintenanceOrder order,
+            Runnable stopped) {
+        this.loop = loop;
+        this.seat = seat;
+        this.ports = ports;
+        this.epoch = epoch;
+        this.order = order;
+        this.stopped = stopped;
+    }
+
+    void takeUp(Maintenance record) {
+        decide(MaintenanceRun.of(MaintenanceTerms.of(order), record), StepResult.NONE);
+    }
+
+    /** Goes on only while this node coordinates, and nobody has cancelled the run or taken it over. */
+    private void whileLeading(Consumer<ClusterView> next) {
+        seat.view()
+                .filter(view ->
+                        view.epoch() == epoch && view.settings().openOrder().equals(Optional.of(order)))
+                .ifPresentOrElse(next, stopped);
+    }
+
+    private void decide(MaintenanceRun run, StepResult result) {
+        whileLeading(seen -> loop.when(
+                ports.sight(seen),
+                (sight, failure) -> whileLeading(view -> {
+                    ClusterSight cluster = failure == null
+                            ? sight
+                            : new ClusterSight.Unseen(failed(failure).why());
+                    boolean isLate = order.until().filter(view.now()::isAfter).isPresent();
+                    NextStep.Decided next =
+                            NextStep.next(run, new MaintenanceFacts(loop.nanos(), result, cluster, isLate));
+                    carryOut(next, view, outcome -> decide(next.run(), outcome));
+                })));
+    }
+
+    private void carryOut(NextStep.Decided next, ClusterView view, Consumer<StepResult> then) {
+        MaintenanceStep step = next.step();
+        if (step instanceof MaintenanceStep.Wait) {
+            Runnable pause = () -> loop.after(PAUSE, () -> then.accept(StepResult.NONE));
+            next.notes().stream().reduce((earlier, later) -> later).ifPresentOrElse(why -> note(why, pause), pause);
+        } else if (step instanceof MaintenanceStep.Follow follow) {
+            follow(follow.drain(), then);
+        } else if (step instanceof MaintenanceStep.Execute execute) {
+            execute(execute, then);
+        } else if (step instanceof MaintenanceStep.Store store) {
+            update(view, store::onto, then);
+        } else if (step instanceof MaintenanceStep.End end) {
+            end(end);
+        } else {
+            StepRequest call =
+                    StepRequest.of(step, order.limit(), this::context).orElseThrow();
+            ask(call.request(), call.result(), then);
+        }
+    }
+
+    private void follow(OperationId id, Consumer<StepResult> then) {
+        whileLeading(view -> {
+            Operation drain = view.operations().get(id);
+            if (drain == null) {
+                then.accept(new StepResult.Unanswered("its drain is no longer on record"));
+            } else if (drain.state().isFinal()) {
+                then.accept(new StepResult.Finished(drain.state() == OperationState.COMPLETED, drain.message()));
+            } else {
+                loop.after(PAUSE, () -> follow(id, then));
+            }
+        });
+    }
+
+    private void execute(MaintenanceStep.Execute step, Consumer<StepResult> then) {
+        whileLeading(view -> loop.when(ports.chore(step.node(), order.id(), step.chore()), (exit, failure) -> {
+            if (failure != null) {
+                unanswered(step.node(), failed(failure), then);
+                return;
+            }
+            unansweredSince = Optional.empty();
+            exit.ifPresentOrElse(
+                    then,
+                    () -> note(
+                            step.node() + ": running " + step.chore().text(),
+                            () -> loop.after(PAUSE, () -> execute(step, then))));
+        }));
+    }
+
+    private void unanswered(NodeId host, StepResult.Failed call, Consumer<StepResult> then) {
+        Instant since = unansweredSince.orElse(loop.instant());
+        Duration silence = Duration.between(since, loop.instant());
+        if (silence.compareTo(order.limit()) >= 0) {
+            unansweredSince = Optional.empty();
+            then.accept(new StepResult.Exited(-1, "has no result, because the host's agent does not answer"));
+            return;
+        }
+        unansweredSince = Optional.of(since);
+        Runnable again = () -> loop.after(PAUSE, () -> then.accept(call));
+        if (silence.compareTo(SILENCE_TOLD) < 0) {
+            again.run();
+        } else {
+            note(host + ": waiting for its agent", again);
+        }
+    }
+
+    private void end(MaintenanceStep.End end) {
+        Runnable release = () -> whileLeading(
+                view -> update(view, stored -> stored.releasedBy(Maintenance.CLUSTER), result -> stopped.run()));
+        switch (end.ending()) {
+            // The run stays the cluster's, and is taken up again.
+            case CALL_FAILED, TAKEN_AWAY -> note("trying again, because " + end.why(), stopped);
+            case FINISHED, PAUSED -> release.run();
+            case TOO_LATE -> note("the time for beginning a host is over", release);
+            case TOO_MANY_FAILURES -> note("too many hosts have failed", release);
+            case HOST_IS_NEEDED -> note("the cluster cannot spare it: " + end.why(), release);
+        }
+    }
+
+    private void note(String text, Runnable then) {
+        ask(new Request.NoteMaintenance(context(false), text), done -> StepResult.NONE, result -> then.run());
+    }
+
+    private void update(ClusterView view, UnaryOperator<Maintenance> change, Consumer<StepResult> then) {
+        Maintenance stored = new MaintenanceState(view).run();
+        Maintenance next = change.apply(stored);
+        if (next.equals(stored)) {
+            then.accept(new StepResult.Stored(next));
+        } else {
+            ask(new Request.SetMaintenance(context(false), next), done -> new StepResult.Stored(next), then);
+        }
+    }
+
+    private void ask(Request request, Function<AcceptedRequest, StepResult> result, Consumer<StepResult> then) {
+        loop.when(
+                seat.submit(request),
+                (accepted, failure) -> then.accept(failure == null ? result.apply(accepted) : failed(failure)));
+    }
+
+    private Request.Context context(boolean isDryRun) {
+        return new Request.Context(order.actor(), "", isDryRun, "");
+    }
+
+    static StepResult.Failed failed(Throwable failure) {
+        Throwable cause =
+                failure instanceof CompletionException && failure.getCause() != null ? failure.getCause() : failure;
+        return cause instanceof RequestException known && known.problem().kind() != ErrorKind.NO_COORDINATOR
+                ? new StepResult.Refused(
+                        known.problem().what() + ": " + known.problem().why())
+                : new StepResult.Unanswered(String.valueOf(cause.getMessage()));
+    }
+}

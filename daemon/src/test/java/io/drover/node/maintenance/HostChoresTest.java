@@ -1,0 +1,92 @@
+package io.drover.node.maintenance;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.drover.engine.maintenance.Chore;
+import io.drover.engine.maintenance.StepResult;
+import io.drover.model.ClusterSettings;
+import io.drover.model.DrainPolicy;
+import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
+import io.drover.model.MaintenanceOrder;
+import io.drover.model.NodeId;
+import io.drover.model.RequestException;
+import io.drover.node.TestLog;
+import io.drover.node.TestLoop;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
+
+class HostChoresTest {
+    private static final NodeId SELF = new NodeId("hv1");
+    private static final MaintenanceOrder ORDER = new MaintenanceOrder(
+            "admin", "", Instant.EPOCH, Optional.empty(), DrainPolicy.DEFAULT, 0, Duration.ofHours(1));
+
+    private final TestLoop loop = new TestLoop();
+    private final TestLog log = new TestLog();
+    private final List<CompletableFuture<HostChores.Outcome>> started = new ArrayList<>();
+    private final HostChores chores = new HostChores(
+            SELF,
+            loop,
+            (chore, limit) -> {
+                started.add(new CompletableFuture<>());
+                return started.get(started.size() - 1);
+            },
+            log);
+
+    private void runIs(String runner, Maintenance.Stage stage, NodeId... pending) {
+        chores.settingsAre(ClusterSettings.DEFAULTS.withMaintenance(
+                Maintenance.NONE.followedBy(List.of(pending)).ledBy(runner).withStage(stage),
+                MaintenanceLead.NONE.withOrder(Optional.of(ORDER))));
+    }
+
+    private void endsWith(int code, String output) {
+        started.get(started.size() - 1)
+                .complete(new HostChores.Outcome(new StepResult.Exited(code, "exited with " + code), output));
+        loop.pass(Duration.ofMillis(1));
+    }
+
+    private void assertRefused(long run, Chore chore) {
+        assertThatThrownBy(() -> chores.ask(run, chore)).isInstanceOf(RequestException.class);
+    }
+
+    @Test
+    void nothingRunsOutOfTurn() {
+        assertRefused(ORDER.id(), Chore.COMMAND);
+        runIs(Maintenance.CLUSTER, Maintenance.Stage.DRAINING, SELF);
+        assertRefused(ORDER.id(), Chore.COMMAND);
+        runIs(Maintenance.CLUSTER, Maintenance.Stage.WORKING, new NodeId("hv2"), SELF);
+        assertRefused(ORDER.id(), Chore.COMMAND);
+        runIs("a process", Maintenance.Stage.WORKING, SELF);
+        assertRefused(ORDER.id(), Chore.COMMAND);
+        runIs(Maintenance.CLUSTER, Maintenance.Stage.WORKING, SELF);
+        assertRefused(ORDER.id() + 1, Chore.COMMAND);
+        assertRefused(ORDER.id(), Chore.REBOOT_COMMAND);
+
+        assertThat(started).isEmpty();
+    }
+
+    @Test
+    void eachCommandRunsOnceHoweverManyLeadersAskAndItsLastWordsAreKept() {
+        runIs(Maintenance.CLUSTER, Maintenance.Stage.WORKING, SELF);
+        assertThat(chores.ask(ORDER.id(), Chore.COMMAND)).isEmpty();
+        assertThat(chores.ask(ORDER.id(), Chore.COMMAND)).isEmpty();
+        endsWith(3010, "x".repeat(4000) + "\r\ninstalled KB1\r\n");
+
+        assertThat(chores.ask(ORDER.id(), Chore.COMMAND))
+                .map(StepResult.Exited::code)
+                .contains(3010);
+        assertThat(chores.ask(ORDER.id(), Chore.REBOOT_COMMAND)).isEmpty();
+        endsWith(0, "");
+        assertThat(chores.ask(ORDER.id(), Chore.REBOOT_COMMAND))
+                .map(StepResult.Exited::code)
+                .contains(0);
+        assertThat(started).hasSize(2);
+        assertThat(log.texts().get(0)).endsWith("xxx | installed KB1").hasSizeLessThan(700);
+    }
+}
