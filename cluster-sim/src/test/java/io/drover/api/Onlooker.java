@@ -73,7 +73,8 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                 .accounts()
                 .forEach((vm, account) ->
                         note("decisions", vm, account.hosts(), account.restarts(), account.migrations()));
-        Incidents.last(events, Instant.MIN, Instant.MAX)
+        Incidents.find(events, Instant.MIN, Instant.MAX).stream()
+                .findFirst()
                 .map(span -> Incidents.tell(span, events, List.of()))
                 .ifPresent(this::noteIncident);
         return seen;

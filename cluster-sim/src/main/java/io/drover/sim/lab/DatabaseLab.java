@@ -64,6 +64,7 @@ public final class DatabaseLab implements AutoCloseable {
                 node -> {
                     node.setLocalFolder();
                     node.setBridgeProbe();
+                    node.setUpdateCommands(root);
                 });
         DatabaseLab lab = null;
         try {

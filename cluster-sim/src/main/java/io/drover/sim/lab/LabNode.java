@@ -42,6 +42,7 @@ final class LabNode {
     private boolean probed;
     private boolean checksBridges;
     private boolean hasLocalFolder;
+    private String updateCommands = "";
     private boolean hasShortLease = true;
     private boolean hasSecondNetwork;
     private final LabSite site;
@@ -167,6 +168,19 @@ final class LabNode {
         hasLocalFolder = true;
     }
 
+    /**
+     * Gives it commands for maintenance runs, which leave files in this folder: {@code updating.NODE} and {@code
+     * rebooting.NODE}. The update waits for {@code updated.NODE}, and needs one reboot.
+     */
+    void setUpdateCommands(Path folder) {
+        updateCommands = """
+
+                maintenance:
+                  update: [sh, -c, 'cd "$0"; touch updating.$1; until test -e updated.$1; do sleep 0.1; done; echo 3 upgraded; test -e rebooting.$1 || exit 194', '%1$s', %2$s]
+                  reboot: [touch, '%1$s/rebooting.%2$s']
+                """.formatted(folder, name);
+    }
+
     Path localFolder() {
         return root.resolve(name).resolve("local");
     }
@@ -230,7 +244,7 @@ final class LabNode {
                         zookeeper(servers),
                         host,
                         probed ? probe() : "probes: [" + (checksBridges ? "{name: switches}" : "") + "]",
-                        fencing,
+                        fencing + updateCommands,
                         (hasShortLease ? "initialSettings: {lease.blip: 1250ms}\n" : "")
                                 + (hasSecondNetwork ? "leaseAddresses: [127.0.0.2]" : "")));
     }

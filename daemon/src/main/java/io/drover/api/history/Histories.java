@@ -1,0 +1,98 @@
+package io.drover.api.history;
+
+import io.drover.api.ClusterAccess;
+import io.drover.api.Observers;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeReport;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.HistoryServiceGrpc;
+import io.drover.proto.v1.ListLoadRequest;
+import io.drover.proto.v1.ListLoadResponse;
+import io.drover.proto.v1.ListWatchesRequest;
+import io.drover.proto.v1.ListWatchesResponse;
+import io.grpc.Channel;
+import io.grpc.StatusRuntimeException;
+import io.grpc.stub.StreamObserver;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Keeps this agent's histories, and serves them to the others. The coordinator watches the VMs, and the voters copy
+ * its watches, so the history outlasts any one host. Thread-safe.
+ */
+public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase implements AutoCloseable {
+    private static final Duration CALL = Duration.ofSeconds(2);
+    private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
+
+    private final ClusterAccess cluster;
+    private final InstantSource clock;
+    private final WatchFolder watches;
+    private final LoadFolder load;
+    private final Watcher watcher = new Watcher();
+
+    public Histories(Path dataDirectory, ClusterAccess cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+        this.watches = new WatchFolder(dataDirectory.resolve("availability"));
+        this.load = new LoadFolder(dataDirectory.resolve("load"));
+    }
+
+    /**
+     * Brings the histories up to date. One thread calls it each second, and is blocked.
+     *
+     * @param own this node's latest report
+     */
+    public void tend(boolean isVoter, Optional<NodeReport> own) {
+        own.ifPresent(report -> load.add(report, clock.instant()));
+        try {
+            if (cluster.coordinates()) {
+                ClusterView view = cluster.withView(Function.identity())
+                        .toCompletableFuture()
+                        .orTimeout(CALL.toMillis(), TimeUnit.MILLISECONDS)
+                        .join();
+                watcher.look(view).ifPresent(watches::put);
+            } else if (isVoter) {
+                cluster.coordinator().ifPresent(this::copyFrom);
+            }
+        } catch (CompletionException | StatusRuntimeException e) {
+            LOG.debug("availability: the coordinator is not seen: {}", e.toString());
+        }
+    }
+
+    private void copyFrom(Channel coordinator) {
+        HistoryServiceGrpc.newBlockingStub(coordinator)
+                .withDeadlineAfter(CALL)
+                .listWatches(ListWatchesRequest.newBuilder()
+                        .setAfter(Times.toProto(watches.end()))
+                        .build())
+                .getWatchesList()
+                .forEach(watches::put);
+    }
+
+    @Override
+    public void listWatches(ListWatchesRequest request, StreamObserver<ListWatchesResponse> out) {
+        Observers.answer(CompletableFuture.supplyAsync(() -> watches.after(Times.fromProto(request.getAfter()))), out);
+    }
+
+    @Override
+    public void listLoad(ListLoadRequest request, StreamObserver<ListLoadResponse> out) {
+        Observers.answer(
+                CompletableFuture.supplyAsync(() -> ListLoadResponse.newBuilder()
+                        .addAllPoints(load.lastDay(request.getVm(), clock.instant()))
+                        .build()),
+                out);
+    }
+
+    @Override
+    public void close() {
+        watches.close();
+    }
+}

@@ -1,0 +1,116 @@
+package io.drover.cli.output;
+
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GetAvailabilityResponse;
+import io.drover.proto.v1.Uptime;
+import io.drover.proto.v1.VmAvailability;
+import io.drover.proto.v1.VmOutage;
+import java.math.BigDecimal;
+import java.math.RoundingMode;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+
+/** Shows the VMs' months and outages, as tables or as CSV. */
+public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
+    public List<String> lines(boolean colours) {
+        if (answer.getVmsCount() == 0) {
+            return List.of("no VM was seen in that period");
+        }
+        Table months = new Table()
+                .column("VM")
+                .column("MONTH")
+                .numbers("UP")
+                .numbers("UNPLANNED")
+                .numbers("PLANNED")
+                .numbers("UNKNOWN");
+        Table outages = new Table()
+                .column("VM")
+                .column("DOWN SINCE")
+                .numbers("FOR")
+                .column("KIND")
+                .column("ON")
+                .column("WHY");
+        for (VmAvailability vm : answer.getVmsList()) {
+            vm.getMonthsList()
+                    .forEach(month -> months.row(
+                            vm.getVm(),
+                            month.getMonth(),
+                            month.hasShare() ? percent(month) + " %" : "",
+                            length(month.getUnplanned()),
+                            length(month.getPlanned()),
+                            length(month.getUnknown())));
+            vm.getOutagesList()
+                    .forEach(outage -> outages.row(
+                            vm.getVm(),
+                            Quantities.date(outage.getSince(), zone),
+                            Quantities.duration(outage.getLength()) + (outage.getOngoing() ? " so far" : ""),
+                            kind(outage),
+                            outage.getHost(),
+                            outage.getWhy()));
+        }
+        List<String> lines = new ArrayList<>(List.of(
+                "from " + Quantities.date(answer.getSince(), zone) + " to " + Quantities.date(answer.getUntil(), zone),
+                ""));
+        lines.addAll(months.lines(colours));
+        lines.add("");
+        lines.addAll(outages.isEmpty() ? List.of("no outages") : outages.lines(colours));
+        return lines;
+    }
+
+    /** Rounds down, so that only a month without an outage has 100. */
+    private static String percent(Uptime month) {
+        return BigDecimal.valueOf(month.getShare())
+                .movePointRight(2)
+                .setScale(3, RoundingMode.DOWN)
+                .toPlainString();
+    }
+
+    private static String length(com.google.protobuf.Duration time) {
+        return Times.fromProto(time).isZero() ? "" : Quantities.duration(time);
+    }
+
+    private static String kind(VmOutage outage) {
+        return outage.getPlanned() ? "planned" : "unplanned";
+    }
+
+    public List<String> monthsAsCsv() {
+        List<String> lines = new ArrayList<>(List.of("VM,Month,Percent up,Seconds up,Unplanned,Planned,Unknown"));
+        answer.getVmsList()
+                .forEach(vm -> vm.getMonthsList()
+                        .forEach(month -> lines.add(String.join(
+                                ",",
+                                cell(vm.getVm()),
+                                month.getMonth(),
+                                month.hasShare() ? percent(month) : "",
+                                seconds(month.getUp()),
+                                seconds(month.getUnplanned()),
+                                seconds(month.getPlanned()),
+                                seconds(month.getUnknown())))));
+        return lines;
+    }
+
+    public List<String> outagesAsCsv() {
+        List<String> lines = new ArrayList<>(List.of("VM,Since,Seconds,Kind,Cause,Host"));
+        answer.getVmsList()
+                .forEach(vm -> vm.getOutagesList()
+                        .forEach(outage -> lines.add(String.join(
+                                ",",
+                                cell(vm.getVm()),
+                                Quantities.date(outage.getSince(), zone),
+                                seconds(outage.getLength()),
+                                kind(outage),
+                                outage.getCause(),
+                                outage.getHost()))));
+        return lines;
+    }
+
+    private static String seconds(com.google.protobuf.Duration time) {
+        return String.valueOf(Times.fromProto(time).plusMillis(500).toSeconds());
+    }
+
+    /** A VM's name has no quotation mark, and does not begin like a formula. */
+    private static String cell(String name) {
+        return name.contains(",") ? '"' + name + '"' : name;
+    }
+}
