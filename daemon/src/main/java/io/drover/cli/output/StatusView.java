@@ -1,7 +1,11 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
+import io.drover.model.FaultGroup;
+import io.drover.model.FaultTitles;
+import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
@@ -14,6 +18,7 @@ import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WindowsCluster;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -92,7 +97,9 @@ public final class StatusView {
                 .column("PRIORITY")
                 .column("SINCE")
                 .column("MESSAGE");
-        for (VmStatus vm : status.getVmsList()) {
+        for (VmStatus vm : status.getVmsList().stream()
+                .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
+                .toList()) {
             table.row(
                     vm.getName(),
                     StateLabels.state(vm.getState()),
@@ -158,20 +165,36 @@ public final class StatusView {
         if (last.hasFinishedAt()) {
             lines.add(line("last", ended(last)));
         }
-        label = status.getProblemsCount() == 1 ? "problem" : "problems";
-        for (int i = 0; i < status.getProblemsCount(); i++) {
-            lines.add(line(label, Colour.RED.paint(status.getProblems(i), colours)));
-            if (i < status.getToDoCount() && !status.getToDo(i).isEmpty()) {
-                lines.add(line("", "  to do: " + status.getToDo(i)));
-            }
-            label = "";
-        }
+        lines.addAll(problems());
         label = "lately";
         for (String news : status.getNewsList()) {
             lines.add(line(label, Colour.YELLOW.paint(news, colours)));
             label = "";
         }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
+        return lines;
+    }
+
+    /** Tells each cause in full, and what follows from it in short. */
+    private List<String> problems() {
+        List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
+        List<String> lines = new ArrayList<>();
+        for (FaultGroup group : groups) {
+            String label = !lines.isEmpty() ? "" : groups.size() == 1 ? "problem" : "problems";
+            Colour colour = group.isCritical() ? Colour.RED : Colour.YELLOW;
+            if (group.isOfEquals()) {
+                String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
+                lines.add(line(label, colour.paint(FaultTitles.of(group) + names, colours)));
+                lines.add(line("", "  such as: " + group.lead().text()));
+            } else {
+                lines.add(line(label, colour.paint(group.lead().text(), colours)));
+                FaultTitles.effects(group).forEach(effect -> lines.add(line("", "  so: " + effect)));
+            }
+            int at = status.getProblemsList().indexOf(group.lead().text());
+            if (at < status.getToDoCount() && !status.getToDo(at).isEmpty()) {
+                lines.add(line("", "  to do: " + status.getToDo(at)));
+            }
+        }
         return lines;
     }
 

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Cause;
+import io.drover.model.DesiredState;
 import io.drover.model.DrainStatus;
 import io.drover.model.Fault;
 import io.drover.model.FaultCatalog;
@@ -12,15 +13,19 @@ import io.drover.model.FaultKind;
 import io.drover.model.FaultRemedy;
 import io.drover.model.FencingState;
 import io.drover.model.HealthLevel;
+import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeState;
+import io.drover.model.Phase;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsMembership;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds the problem of a node. Pure. */
 final class NodeProblems {
@@ -30,9 +35,23 @@ final class NodeProblems {
         NodeState state = NodeStates.of(node, view);
         return plannedAbsence(node.record(), state, view)
                 .or(() -> trouble(node, state, view))
-                .map(fault -> fault.affecting(
-                        List.of(),
-                        view.vms().on(node.id()).stream().map(VmRecord::id).toList()));
+                .map(fault -> fault.affecting(List.of(), affected(node.id(), fault.kind(), view)));
+    }
+
+    /** Returns a node's VMs, and those that went down with it and still wait for another. */
+    private static List<VmId> affected(NodeId node, FaultKind kind, ClusterView view) {
+        Stream<VmRecord> orphans = kind == FaultKind.NODE_DOWN
+                ? view.vms().unsettled().stream().filter(vm -> wentDownWith(node, vm))
+                : Stream.empty();
+        return Stream.concat(view.vms().on(node).stream(), orphans)
+                .map(VmRecord::id)
+                .toList();
+    }
+
+    private static boolean wentDownWith(NodeId node, VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING
+                && vm.phase() instanceof Phase.Stopped
+                && vm.lastFailover().filter(lost -> lost.node().equals(node)).isPresent();
     }
 
     /** A node that was drained and runs no VM may go away without anybody being woken. */

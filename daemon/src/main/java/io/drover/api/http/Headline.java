@@ -1,0 +1,68 @@
+package io.drover.api.http;
+
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.FaultGroup;
+import io.drover.model.FaultTitles;
+import io.drover.model.text.NameOrder;
+import io.drover.model.text.Summaries;
+import io.drover.platform.messages.FaultMessages;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/** Sums a status up for the top of the page: how many VMs are protected, and each cause of trouble once. Pure. */
+final class Headline {
+    private static final int CAUSES_MAX = 20;
+    private static final int DETAILS_MAX = 10;
+
+    private Headline() {}
+
+    /**
+     * Returns the numbers {@code guarded} and {@code unguarded} of the VMs that should run, and the first {@code causes}
+     * of {@code problems} in all.
+     */
+    static ObjectNode of(GetStatusResponse status) {
+        Map<Boolean, Long> wanted = status.getVmsList().stream()
+                .filter(vm -> vm.getDesired() != DesiredState.DESIRED_STATE_OFF)
+                .collect(Collectors.partitioningBy(
+                        vm -> vm.getCare() != Care.CARE_WATCHED && vm.getCare() != Care.CARE_MOVED,
+                        Collectors.counting()));
+        int outside = status.getNodesList().stream()
+                .mapToInt(NodeStatus::getOtherVmsCount)
+                .sum();
+        List<FaultGroup> groups = FaultGroup.of(FaultMessages.problems(status).toList());
+        ObjectNode tree = JsonNodeFactory.instance
+                .objectNode()
+                .put("guarded", wanted.getOrDefault(true, 0L))
+                .put("unguarded", wanted.getOrDefault(false, 0L) + outside)
+                .put("outside", outside)
+                .put("problems", groups.size());
+        ArrayNode causes = tree.putArray("causes");
+        groups.stream().limit(CAUSES_MAX).forEach(group -> describe(group, causes.addObject()));
+        return tree;
+    }
+
+    private static void describe(FaultGroup group, ObjectNode cause) {
+        Fault lead = group.lead();
+        List<String> vms = group.vms();
+        cause.put("title", FaultTitles.of(group))
+                .put("isCritical", group.isCritical())
+                .put("kind", lead.kind().label())
+                .put("cause", lead.cause().label())
+                .put("remedy", lead.remedy().label())
+                .put("subject", group.isOfEquals() ? "" : lead.subject())
+                .put("toDo", FaultCatalog.toDo(lead))
+                .put("vmCount", vms.size())
+                .put("count", group.others().size() + 1);
+        vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
+        group.all().limit(DETAILS_MAX).map(Fault::text).forEach(cause.putArray("details")::add);
+    }
+}
