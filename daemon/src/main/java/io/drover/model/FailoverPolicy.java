@@ -20,31 +20,46 @@ public record FailoverPolicy(
         Optional<Instant> armedAgainAt,
         String disarmReason,
 
-        @Setting(byDefault = "policy", help = "whether VMs return to a node that they prefer")
+        @Setting(label = "Failback", byDefault = "policy", help = "whether VMs return to a node that they prefer")
         FailbackMode failback,
 
-        @Setting(byDefault = "drain", help = "what happens to a node's VMs when its host shuts down")
+        @Setting(
+                label = "When a host shuts down",
+                byDefault = "drain",
+                help = "what happens to a node's VMs when its host shuts down")
         ShutdownPolicy shutdownPolicy,
 
         @Setting(
+                label = "Suspect a host after",
                 byDefault = "2s",
                 least = "500ms",
                 help = "a node is suspected after this long without a report or a renewal")
         Duration suspectAfter,
 
-        @Setting(byDefault = "4", least = "1", most = "100", help = "VMs that are starting on one node at a time")
+        @Setting(
+                label = "Starts per host",
+                byDefault = "4",
+                least = "1",
+                most = "100",
+                help = "VMs that are starting on one node at a time")
         int startsPerNode,
 
-        @Setting(byDefault = "1h", help = "how long a failure counts against a VM's restart limits")
+        @Setting(
+                label = "Count failures for",
+                byDefault = "1h",
+                help = "how long a failure counts against a VM's restart limits")
         Duration restartWindow,
 
-        @Setting(byDefault = "3", help = "departures within the window that put a node into quarantine; 0: never")
+        @Setting(
+                label = "Losses before a quarantine",
+                byDefault = "3",
+                help = "departures within the window that put a node into quarantine; 0: never")
         int quarantineAfter,
 
-        @Setting(byDefault = "1h", help = "how far back departures count")
+        @Setting(label = "Count losses for", byDefault = "1h", help = "how far back departures count")
         Duration quarantineWindow,
 
-        @Setting(byDefault = "2h", help = "how long a quarantine lasts")
+        @Setting(label = "Length of a quarantine", byDefault = "2h", help = "how long a quarantine lasts")
         Duration quarantineDuration,
 
         long acceptedEpoch) {

@@ -7,34 +7,40 @@ import java.util.Map;
 /** What the cluster does about hosts and storage that are failing. */
 public record HealthPolicy(
         @Setting(
+                label = "Hosts emptied at a time",
                 byDefault = "2",
                 most = "1000",
                 help = "the most hosts that are closed and emptied for their health at a time; others are only avoided")
         int budget,
 
         @Setting(
+                label = "Restart VMs elsewhere after",
                 byDefault = "0s",
                 help = "how long VMs have to migrate off a critical host before they restart elsewhere; 0: never")
         Duration restartAfter,
 
         @Setting(
+                label = "Wait for storage",
                 byDefault = "1m",
                 help =
                         "how long VMs wait for storage that only their host has lost before they restart elsewhere; 0: never")
         Duration storageWait,
 
         @Setting(
+                label = "Empty a slow host after",
                 byDefault = "2m",
                 help =
                         "how long a host is avoided for slow storage, or for failed starts and moves, before it is emptied; 0: never")
         Duration emptyAfter,
 
         @Setting(
+                label = "Relieve a host after",
                 byDefault = "15m",
                 help = "how long a host's processors must be overloaded before a balance relieves it")
         Duration overloadAfter,
 
         @Setting(
+                label = "Empty a host with a hardware fault",
                 byDefault = "true",
                 help =
                         "whether the VMs of a host with an uncorrected or fatal hardware error migrate away; false in clusters from before 0.4.0")

@@ -15,6 +15,7 @@ import java.util.Objects;
  */
 public record LeaseTerms(
         @Setting(
+                label = "Length of a lease",
                 byDefault = "12250ms",
                 least = "1ms",
                 most = "1h",
@@ -22,10 +23,16 @@ public record LeaseTerms(
                         "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at least four times lease.renewEvery")
         Duration duration,
 
-        @Setting(byDefault = "500ms", least = "10ms", most = "1m", help = "time between two renewals")
+        @Setting(
+                label = "Renew every",
+                byDefault = "500ms",
+                least = "10ms",
+                most = "1m",
+                help = "time between two renewals")
         Duration renewEvery,
 
         @Setting(
+                label = "Pause VMs before the end",
                 byDefault = "1s",
                 least = "1ms",
                 most = "1h",
@@ -33,22 +40,29 @@ public record LeaseTerms(
         Duration pauseBefore,
 
         @Setting(
+                label = "Keep VMs paused for",
                 byDefault = "6s",
                 most = "7d",
                 help = "how long after the end a paused VM is kept for a resume without a restart")
         Duration keepPaused,
 
         @Setting(
+                label = "Time to turn VMs off",
                 byDefault = "1s",
                 least = "1ms",
                 most = "1h",
                 help = "the longest that turning a VM off by force may take")
         Duration killTime,
 
-        @Setting(byDefault = "100ms", most = "1m", help = "added to every wait, for timers that fire late")
+        @Setting(
+                label = "Margin for timers",
+                byDefault = "100ms",
+                most = "1m",
+                help = "added to every wait, for timers that fire late")
         Duration granularity,
 
         @Setting(
+                label = "Clock drift",
                 byDefault = "500",
                 most = "100000",
                 help = "how far a monotonic clock may run from real time, in millionths")
@@ -98,6 +112,7 @@ public record LeaseTerms(
 
     /** Returns the longest outage that pauses no VM; zero if any may. */
     @Setting(
+            label = "Outage that passes unnoticed",
             byDefault = "10s",
             most = "50m",
             help =

@@ -8,8 +8,11 @@ import java.lang.reflect.Method;
 import java.lang.reflect.ParameterizedType;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +22,16 @@ import java.util.stream.Stream;
  */
 public final class SettingDefinition {
     private static final long BYTES_MAX = 1L << 50;
+
+    /** A name in a list. One that has a comma stands in quotation marks, which no name has. */
+    private static final Pattern LISTED = Pattern.compile(" *\"([^\"]*)\" *|[^,]+");
+
+    /** The types whose values are texts of a certain form. The empty text is the default of each. */
+    private static final Map<Class<?>, Form> FORMS = Map.of(
+            ReadySign.class, new Form(ReadySign.FORMS, ReadySign::new),
+            MaintenanceWindow.class, new Form(MaintenanceWindow.FORMS, MaintenanceWindow::parse));
+
+    private record Form(String expected, Function<String, Object> reader) {}
 
     private final String name;
     private final Setting entry;
@@ -46,6 +59,11 @@ public final class SettingDefinition {
         return name;
     }
 
+    /** Returns what a form calls it. */
+    public String label() {
+        return entry.label();
+    }
+
     /** Returns the type of its value, or of the elements of a list. */
     public Class<?> type() {
         return type;
@@ -63,7 +81,7 @@ public final class SettingDefinition {
 
     /** Returns the default; empty if a value must be given. */
     public Optional<Object> byDefault() {
-        return isList || type == ReadySign.class || !entry.byDefault().isEmpty()
+        return isList || FORMS.containsKey(type) || !entry.byDefault().isEmpty()
                 ? Optional.of(read(entry.byDefault()))
                 : Optional.empty();
     }
@@ -86,8 +104,8 @@ public final class SettingDefinition {
             return most.map(to -> from + " to " + format(to)).orElse("at least " + from);
         } else if (isList) {
             return listOf() + ", separated by commas";
-        } else if (type == ReadySign.class) {
-            return ReadySign.FORMS;
+        } else if (FORMS.containsKey(type)) {
+            return FORMS.get(type).expected();
         }
         List<String> words = choices();
         return String.join(", ", words.subList(0, words.size() - 1)) + " or " + words.get(words.size() - 1);
@@ -137,7 +155,10 @@ public final class SettingDefinition {
         } else if (value instanceof Enum<?> constant) {
             return Words.of(constant);
         } else if (value instanceof List<?> names) {
-            return names.stream().map(Object::toString).collect(Collectors.joining(","));
+            return names.stream()
+                    .map(Object::toString)
+                    .map(name -> name.contains(",") ? '"' + name + '"' : name)
+                    .collect(Collectors.joining(","));
         } else if (value instanceof Long bytes && bytes > 0) {
             return SizeText.exact(bytes);
         }
@@ -174,8 +195,8 @@ public final class SettingDefinition {
             return DurationText.parse(text);
         } else if (type == boolean.class) {
             return Words.truth(text);
-        } else if (type == ReadySign.class) {
-            return new ReadySign(text);
+        } else if (FORMS.containsKey(type)) {
+            return FORMS.get(type).reader().apply(text);
         }
         List<String> words = Words.of(constants());
         return constants()[words.indexOf(Words.oneOf(text, words))];
@@ -202,7 +223,10 @@ public final class SettingDefinition {
     }
 
     private List<?> names(String text) {
-        Stream<String> names = Stream.of(text.split(",", -1)).map(String::strip).filter(each -> !each.isEmpty());
+        Stream<String> names = LISTED.matcher(text)
+                .results()
+                .map(name -> (name.group(1) == null ? name.group() : name.group(1)).strip())
+                .filter(each -> !each.isEmpty());
         if (type == VmId.class) {
             return names.map(VmId::new).distinct().toList();
         }

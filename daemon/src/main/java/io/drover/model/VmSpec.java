@@ -27,57 +27,78 @@ import java.util.Optional;
 public record VmSpec(
         VmId id,
 
-        @Setting(least = "1MiB", help = "its memory, which changes only while it is off, or to what it runs with")
+        @Setting(
+                label = "Memory",
+                least = "1MiB",
+                help = "its memory, which changes only while it is off, or to what it runs with")
         long memory,
 
-        @Setting(byDefault = "1", least = "1", help = "its virtual processors, which change only while it is off")
+        @Setting(
+                label = "Processors",
+                byDefault = "1",
+                least = "1",
+                help = "its virtual processors, which change only while it is off")
         int cpus,
 
         List<DiskSpec> disks,
         List<String> networks,
 
-        @Setting(byDefault = "medium", help = "the order of starting and moving")
+        @Setting(label = "Priority", byDefault = "medium", help = "the order of starting and moving")
         Priority priority,
 
-        @Setting(help = "where it should run, best first") List<NodeId> preferredOwners,
+        @Setting(label = "Preferred hosts", help = "where it should run, best first")
+        List<NodeId> preferredOwners,
 
-        @Setting(help = "where it may run, or anywhere if there are none")
+        @Setting(label = "Possible hosts", help = "where it may run, or anywhere if there are none")
         List<NodeId> possibleOwners,
 
-        @Setting(byDefault = "true", help = "whether it can move without being stopped")
+        @Setting(label = "Moves live", byDefault = "true", help = "whether it can move without being stopped")
         boolean liveMigratable,
 
-        @Setting(byDefault = "policy", help = "whether it returns to a node that is back in service")
+        @Setting(
+                label = "Failback",
+                byDefault = "policy",
+                help = "whether it returns to a node that is back in service")
         FailbackMode failback,
 
-        @Setting(byDefault = "3", help = "restarts in place within failover.restartWindow")
+        @Setting(label = "Restarts in place", byDefault = "3", help = "restarts in place within failover.restartWindow")
         int maxRestarts,
 
-        @Setting(byDefault = "3", help = "restarts on other nodes within failover.restartWindow, after those in place")
+        @Setting(
+                label = "Restarts elsewhere",
+                byDefault = "3",
+                help = "restarts on other nodes within failover.restartWindow, after those in place")
         int maxRelocates,
 
         String bootImage,
         String hypervisorId,
         String definition,
 
-        @Setting(byDefault = "false", help = "whether it starts again after a shutdown from inside")
+        @Setting(
+                label = "Restart after a shutdown",
+                byDefault = "false",
+                help = "whether it starts again after a shutdown from inside")
         boolean restartAfterShutdown,
 
         boolean isResizePending,
 
-        @Setting(help = "what must be ready before it starts, if that is starting too")
+        @Setting(label = "Starts after", help = "what must be ready before it starts, if that is starting too")
         List<VmId> startAfter,
 
         @Setting(
+                label = "Ready after",
                 byDefault = "0s",
                 most = "1h",
                 help = "how long it must have run before the VMs that start after it do")
         Duration readyAfter,
 
-        @Setting(help = "what the VMs that start after it wait for as well, for up to ten minutes")
+        @Setting(
+                label = "Ready when",
+                help = "what the VMs that start after it wait for as well, for up to ten minutes")
         ReadySign readyWhen,
 
         @Setting(
+                label = "Reset when silent for",
                 byDefault = "0s",
                 most = "1d",
                 help = "how long its guest may be silent before it is reset, which counts as a restart; 0: never")
@@ -86,8 +107,9 @@ public record VmSpec(
         Optional<MachineSpec> machine,
 
         @Setting(
+                label = "Care",
                 byDefault = "protected",
-                help = "watched: never touched; moved: also drained and balanced; protected: also failed over")
+                help = "whether it is never touched, is also drained and balanced, or also fails over")
         Care care,
 
         VmTraits traits,

@@ -9,6 +9,7 @@ import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
 import io.drover.model.text.NameMatch;
@@ -179,5 +180,14 @@ public final class References {
                                         + NearMiss.hint(name, vmNames(view)),
                         "drover vm list")
                 .coded(RefusalCode.NO_SUCH_VM);
+    }
+
+    /** Returns the VM that an operator means by a name. */
+    public static Optional<VmRecord> named(ClusterView view, String name) {
+        try {
+            return view.vm(vm(view, new VmId(name)));
+        } catch (IllegalArgumentException noValidName) {
+            return Optional.empty();
+        }
     }
 }

@@ -53,7 +53,8 @@ final class VmSettings {
                     new Proposal(Optional.empty(), List.of(), List.of()), Optional.empty(), Plan.EMPTY);
         }
         String text = request.values().entrySet().stream()
-                        .map(change -> shown(next, change.getKey(), change.getValue()))
+                        .map(change -> shown(next, change.getKey(), change.getValue())
+                                + dropped(vm.spec(), next, change.getKey()))
                         .sorted()
                         .collect(Collectors.joining(", ", "has new settings: ", ""))
                 + (Resizing.isResized(vm.spec(), next) ? Resizing.effect(vm) : "")
@@ -106,5 +107,16 @@ final class VmSettings {
                 setting.type() == long.class ? SizeText.warning(value, SizeText.Gb.BINARY) : Optional.empty();
         return setting.name() + "=" + value
                 + warning.map(doubt -> " (" + doubt + ")").orElse("");
+    }
+
+    /** A list is replaced as a whole, which is easily taken for adding to it. */
+    private static String dropped(VmSpec before, VmSpec after, String written) {
+        SettingDefinition setting = VmSpec.SETTINGS.named(written);
+        if (VmSpec.SETTINGS.values(before).get(setting.name()) instanceof List<?> former
+                && VmSpec.SETTINGS.values(after).get(setting.name()) instanceof List<?> kept
+                && !kept.containsAll(former)) {
+            return " (in place of " + setting.format(former) + ")";
+        }
+        return "";
     }
 }
