@@ -29,6 +29,8 @@ import java.util.function.Function;
  */
 public interface ClusterAccess {
 
+    NodeId self();
+
     /** Whether this node is the coordinator and is ready to answer. */
     boolean coordinates();
 

@@ -4,6 +4,7 @@ import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.api.ClusterAccess.Submitted;
 import io.drover.api.backup.BackupFile;
+import io.drover.api.history.HistoryQueries;
 import io.drover.api.maintenance.Interruption;
 import io.drover.model.ErrorKind;
 import io.drover.model.RefusalCode;
@@ -93,9 +94,7 @@ public final class ClusterServiceServer implements BindableService {
         IncidentQuery incidents = new IncidentQuery(cluster, events);
         add(ClusterServiceGrpc.getGetIncidentMethod(), (request, out) -> {
             CompletableFuture<GetStatusResponse> now = new CompletableFuture<>();
-            status(
-                    GetStatusRequest.getDefaultInstance(),
-                    Observers.of(now::complete, now::completeExceptionally, () -> {}));
+            status(GetStatusRequest.getDefaultInstance(), Observers.completing(now));
             Observers.answer(incidents.answer(request, now), out);
         });
         service.addMethod(
@@ -121,6 +120,9 @@ public final class ClusterServiceServer implements BindableService {
         coordinate(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
         coordinate(ClusterServiceGrpc.getGetConfigMethod(), request -> cluster.config());
         coordinate(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
+        HistoryQueries history = new HistoryQueries(cluster);
+        coordinate(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
+        coordinate(ClusterServiceGrpc.getGetLoadMethod(), history::load);
         coordinate(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
         coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());
         coordinate(ClusterServiceGrpc.getListOperationsMethod(), this::operations);

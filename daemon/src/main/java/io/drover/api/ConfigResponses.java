@@ -4,11 +4,13 @@ import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.SettingTable;
 import io.drover.model.VmSpec;
 import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.Setting;
@@ -29,7 +31,12 @@ public final class ConfigResponses {
                 .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
                 .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
-        view.settings().maintenance().map(MaintenanceCodec::toProto).ifPresent(answer::setMaintenance);
+        view.settings()
+                .maintenanceRun()
+                .ifPresent(run -> answer.setMaintenance(MaintenanceCodec.toProto(run))
+                        .setMaintenanceLead(
+                                MaintenanceCodec.toProto(view.settings().maintenanceLead())));
+        new MaintenanceState(view).nextWindow().ifPresent(span -> answer.setNextWindow(Times.toProto(span.from())));
         for (AffinityRule rule : view.settings().rules()) {
             RuleStatus.Builder status = RuleStatus.newBuilder().setRule(PolicyCodec.toProto(rule));
             RuleStates.Broken state = broken.get(rule.name());
@@ -51,6 +58,7 @@ public final class ConfigResponses {
                                 .map(setting::format)
                                 .orElse(""))
                         .setDefaultValue(setting.defaultText())
+                        .setLabel(setting.label())
                         .setMeaning(setting.meaning())
                         .addAllChoices(setting.choices())
                         .setListOf(setting.listOf())

@@ -10,12 +10,14 @@ import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.Severity;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** Gathers the events that {@link Incidents} needs. Any node can, also without a coordinator. */
 final class IncidentQuery {
     private static final int EVENTS_MAX = 10_000;
+    private static final int LISTED_MAX = 100;
 
     /** An incident may go on past the end of the period, and its VMs may return much later. */
     private static final Duration AFTERMATH = Duration.ofHours(6);
@@ -38,7 +40,12 @@ final class IncidentQuery {
         return list(warnings).thenCompose(found -> {
             GetIncidentResponse.Builder answer =
                     GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
-            return Incidents.last(found.getEventsList(), since, until)
+            List<Incidents.Span> spans = Incidents.find(found.getEventsList(), since, until);
+            spans.stream()
+                    .limit(LISTED_MAX)
+                    .forEach(span -> answer.addPast(Incidents.line(span, found.getEventsList())));
+            return spans.stream()
+                    .findFirst()
                     .map(span -> tell(span, status).thenApply(answer::setIncident))
                     .orElseGet(() -> CompletableFuture.completedStage(answer))
                     .thenCombine(status, IncidentQuery::withAbsentNodes);

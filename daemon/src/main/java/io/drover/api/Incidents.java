@@ -8,9 +8,11 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Outage;
+import io.drover.proto.v1.PastIncident;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
@@ -52,11 +54,11 @@ final class Incidents {
     }
 
     /**
-     * Finds the last incident that has a failure in a period.
+     * Finds the incidents that have a failure in a period, newest first.
      *
      * @param events oldest first; warnings and errors are enough
      */
-    static Optional<Span> last(List<Event> events, Instant since, Instant until) {
+    static List<Span> find(List<Event> events, Instant since, Instant until) {
         List<Span> spans = new ArrayList<>();
         events.stream().filter(Incidents::isFailure).map(Incidents::at).forEach(at -> {
             boolean goesOn = !spans.isEmpty()
@@ -65,7 +67,24 @@ final class Incidents {
         });
         return spans.stream()
                 .filter(span -> !span.last().isBefore(since) && span.first().isBefore(until))
-                .reduce((earlier, later) -> later);
+                .sorted(Comparator.comparing(Span::first).reversed())
+                .toList();
+    }
+
+    /** Tells an incident in one line, for which warnings and errors are enough. */
+    static PastIncident line(Span span, List<Event> events) {
+        List<Event> failures = between(events, span.first(), span.last())
+                .filter(Incidents::isFailure)
+                .toList();
+        long vms = failures.stream()
+                .filter(event -> isOneOf(STOPS, event))
+                .map(Event::getSubject)
+                .distinct()
+                .count();
+        return PastIncident.newBuilder()
+                .setAt(Times.toProto(span.first()))
+                .setSummary(summary(failures, vms))
+                .build();
     }
 
     private static boolean isFailure(Event event) {
@@ -95,7 +114,8 @@ final class Incidents {
         List<Outage> outages = outages(span, events);
         outages.forEach(outage -> subjects.add(outage.getSource()));
         Optional<Event> firstSign = between(events, span.needsFrom(), span.first())
-                .filter(event -> isBad(event) && subjects.contains(event.getSubject()))
+                .filter(event ->
+                        isBad(event) && subjects.contains(event.getSubject()) && !hasCleared(event, span, events))
                 .findFirst();
         Instant end = outages.stream()
                 .map(outage -> Times.fromProto(outage.getSince()).plus(Times.fromProto(outage.getLength())))
@@ -117,6 +137,15 @@ final class Incidents {
         return incident.build();
     }
 
+    /** A probe that has recovered, or a host that was heard again, has nothing to do with a later failure. */
+    private static boolean hasCleared(Event warning, Span span, List<Event> events) {
+        return between(events, at(warning), span.first())
+                .anyMatch(later -> !isBad(later)
+                        && at(later).isAfter(at(warning))
+                        && later.getSubject().equals(warning.getSubject())
+                        && later.getTopic().equals(warning.getTopic()));
+    }
+
     private static boolean is(EventKind kind, Event event) {
         return event.getKind().equals(kind.label());
     }
@@ -130,6 +159,12 @@ final class Incidents {
     }
 
     private static String summary(List<Event> failures, List<Outage> outages) {
+        long open = outages.stream().filter(outage -> !outage.hasLength()).count();
+        return summary(failures, outages.stream().map(Outage::getVm).distinct().count())
+                + (open == 0 ? "" : ", " + open + " not back yet");
+    }
+
+    private static String summary(List<Event> failures, long vms) {
         List<String> lost = failures.stream()
                 .filter(event -> event.getTopic().equals("fencing"))
                 .map(Event::getSubject)
@@ -141,10 +176,8 @@ final class Incidents {
                         .map(first -> first.getSubject() + " " + first.getText())
                         .orElse("a failure")
                 : "the cluster lost " + Summaries.names(lost);
-        long vms = outages.stream().map(Outage::getVm).distinct().count();
-        long open = outages.stream().filter(outage -> !outage.hasLength()).count();
         String stopped = vms == 1 ? "1 VM stopped" : vms + " VMs stopped";
-        return what + "; " + (vms == 0 ? "no VM stopped" : stopped) + (open == 0 ? "" : ", " + open + " not back yet");
+        return what + "; " + (vms == 0 ? "no VM stopped" : stopped);
     }
 
     private static List<Outage> outages(Span span, List<Event> events) {

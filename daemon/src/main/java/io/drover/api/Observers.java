@@ -1,11 +1,12 @@
 package io.drover.api;
 
 import io.grpc.stub.StreamObserver;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 
 /** Connects gRPC's observers to functions and stages. */
-final class Observers {
+public final class Observers {
     private Observers() {}
 
     static <R> StreamObserver<R> of(Consumer<R> next, Consumer<Throwable> error, Runnable completed) {
@@ -28,7 +29,7 @@ final class Observers {
     }
 
     /** Ends a call with the stage's value or failure. */
-    static <R> void answer(CompletionStage<R> stage, StreamObserver<R> out) {
+    public static <R> void answer(CompletionStage<R> stage, StreamObserver<R> out) {
         stage.whenComplete((value, failure) -> {
             if (failure != null) {
                 out.onError(ProblemTrailer.toStatus(failure));
@@ -37,5 +38,10 @@ final class Observers {
                 out.onCompleted();
             }
         });
+    }
+
+    /** Returns an observer of a unary call that completes a future. */
+    public static <R> StreamObserver<R> completing(CompletableFuture<R> answer) {
+        return of(answer::complete, answer::completeExceptionally, () -> {});
     }
 }

@@ -19,6 +19,9 @@ public final class ProblemTrailer {
     public static final Metadata.Key<io.drover.proto.v1.Problem> KEY = Metadata.Key.of(
             "drover-problem-bin", ProtoUtils.metadataMarshaller(io.drover.proto.v1.Problem.getDefaultInstance()));
 
+    private static final int WHAT_BYTES = 300;
+    private static final int WHY_BYTES = 1200;
+
     private static final Logger LOG = LoggerFactory.getLogger(ProblemTrailer.class);
 
     private ProblemTrailer() {}
@@ -39,10 +42,32 @@ public final class ProblemTrailer {
     }
 
     /** The error that a client gets for a problem. */
-    public static StatusRuntimeException toStatus(RequestError problem) {
+    public static StatusRuntimeException toStatus(RequestError whole) {
+        RequestError problem = shortened(whole);
         return status(problem.kind())
                 .withDescription(problem.what() + ": " + problem.why())
                 .asRuntimeException(trailers(problem));
+    }
+
+    /** A problem may quote a name of any length, and gRPC breaks a call off whose trailers have more than 8 KiB. */
+    private static RequestError shortened(RequestError problem) {
+        return new RequestError(
+                problem.kind(),
+                problem.code(),
+                shortened(problem.what(), WHAT_BYTES),
+                shortened(problem.why(), WHY_BYTES),
+                problem.remedies().stream()
+                        .map(remedy -> shortened(remedy, WHAT_BYTES))
+                        .toList());
+    }
+
+    /** Leaves out the middle, because the end often says what is expected. */
+    private static String shortened(String text, int bytes) {
+        int width = text.chars().allMatch(each -> each < 128) ? 1 : 3;
+        int half = bytes / width / 2;
+        return text.length() <= 2 * half
+                ? text
+                : text.substring(0, half) + "..." + text.substring(text.length() - half);
     }
 
     /** Returns the trailers that carry a problem. */

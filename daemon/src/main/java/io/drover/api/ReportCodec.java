@@ -122,6 +122,7 @@ public final class ReportCodec {
                 .setTransport(report.abilities().transport())
                 .setRunsQemu(report.abilities().runsQemu())
                 .setRegistersVms(report.abilities().hasRegistrations())
+                .setUpdatesHost(report.abilities().updatesHost())
                 .setEnsembleSize(report.ensembleSize())
                 .setLeaseVoterSetVersion(report.lease().leaseVotersVersion())
                 .setVoters(PolicyCodec.toProto(report.lease().voters()));
@@ -270,7 +271,8 @@ public final class ReportCodec {
                         : message.getTransport().startsWith("qemu/"),
                 message.hasRegistersVms()
                         ? message.getRegistersVms()
-                        : !host.computer().isEmpty() && !message.getKeepsSavedGuests());
+                        : !host.computer().isEmpty() && !message.getKeepsSavedGuests(),
+                message.getUpdatesHost());
     }
 
     private static GuestReport fromProto(io.drover.proto.v1.GuestReport message) {

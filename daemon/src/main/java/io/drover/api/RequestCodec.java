@@ -1,6 +1,8 @@
 package io.drover.api;
 
 import com.google.protobuf.Message;
+import com.google.protobuf.Timestamp;
+import com.google.protobuf.util.Timestamps;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
@@ -61,12 +63,14 @@ import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetMaintenanceRequest;
 import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.SetVmRequest;
+import io.drover.proto.v1.StartMaintenanceRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopClusterRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.VmSpec;
 import io.grpc.MethodDescriptor;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -112,6 +116,10 @@ public final class RequestCodec {
         reader(ClusterServiceGrpc.getSetRackMethod(), RequestCodec::setRack);
         reader(ClusterServiceGrpc.getRemoveRackMethod(), RequestCodec::removeRack);
         reader(ClusterServiceGrpc.getSetMaintenanceMethod(), RequestCodec::setMaintenance);
+        reader(ClusterServiceGrpc.getStartMaintenanceMethod(), RequestCodec::startMaintenance);
+        reader(
+                ClusterServiceGrpc.getResumeMaintenanceMethod(),
+                message -> new Request.ResumeMaintenance(context(message.getContext()), message.getForce()));
         reader(ClusterServiceGrpc.getMigrateVmMethod(), RequestCodec::migrate);
         reader(ClusterServiceGrpc.getAddVmMethod(), RequestCodec::add);
         reader(ClusterServiceGrpc.getSetVmMethod(), RequestCodec::setVm);
@@ -363,8 +371,31 @@ public final class RequestCodec {
     }
 
     private static Request setMaintenance(SetMaintenanceRequest message) {
-        return new Request.SetMaintenance(
-                context(message.getContext()), MaintenanceCodec.fromProto(message.getMaintenance()));
+        Request.Context context = context(message.getContext());
+        return message.getSignOfLife()
+                ? new Request.RunnerLives(context, message.getMaintenance().getRunner())
+                : new Request.SetMaintenance(context, MaintenanceCodec.fromProto(message.getMaintenance()));
+    }
+
+    private static Request startMaintenance(StartMaintenanceRequest message) {
+        return new Request.StartMaintenance(
+                context(message.getContext()),
+                message.getNodesList().stream().map(NodeId::typed).distinct().toList(),
+                message.hasAt() ? Optional.of(moment("at", message.getAt())) : Optional.empty(),
+                message.hasUntil() ? Optional.of(moment("until", message.getUntil())) : Optional.empty(),
+                message.getImmovableValue() == 0
+                        ? Optional.empty()
+                        : Optional.of(DrainPolicyCodec.IMMOVABLE.fromProto(message.getImmovable())),
+                message.hasLeaveOthers() ? Optional.of(message.getLeaveOthers()) : Optional.empty(),
+                (int) Math.min(Integer.toUnsignedLong(message.getMaxFailures()), Limits.NODES),
+                message.hasLimit() ? deadline("maintenance", message.getLimit()) : Optional.empty());
+    }
+
+    private static Instant moment(String what, Timestamp time) {
+        if (!Timestamps.isValid(time)) {
+            throw new IllegalArgumentException(what + ": it is no time (expected: one before the year 10000)");
+        }
+        return Times.fromProto(time);
     }
 
     private static Request cancel(CancelVmRequest message) {

@@ -48,8 +48,7 @@ class IncidentsTest {
     }
 
     private Incident until(Instant end) {
-        return Incidents.tell(
-                Incidents.last(events, Instant.MIN, end).orElseThrow(), events, List.of("node hv1 is down"));
+        return Incidents.tell(Incidents.find(events, Instant.MIN, end).get(0), events, List.of("node hv1 is down"));
     }
 
     @Test
@@ -81,7 +80,7 @@ class IncidentsTest {
 
     @Test
     void aQuietPeriodHasNone() {
-        assertThat(Incidents.last(events, NOON.plusSeconds(600), NOON.plusSeconds(1200)))
+        assertThat(Incidents.find(events, NOON.plusSeconds(600), NOON.plusSeconds(1200)))
                 .isEmpty();
     }
 

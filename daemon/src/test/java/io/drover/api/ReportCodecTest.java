@@ -40,9 +40,9 @@ class ReportCodecTest {
     @Test
     void whatAnAgentSaysOfItsHypervisorOutranksTheGuess() {
         for (AbilityReport said : List.of(
-                new AbilityReport(HostAbilities.UNKNOWN, 1, true, true, "other/tcp", true, true),
+                new AbilityReport(HostAbilities.UNKNOWN, 1, true, true, "other/tcp", true, true, true),
                 new AbilityReport(
-                        HostAbilities.UNKNOWN.withComputer("HV1"), 1, true, false, "qemu/tcp", false, false))) {
+                        HostAbilities.UNKNOWN.withComputer("HV1"), 1, true, false, "qemu/tcp", false, false, false))) {
             NodeReport report = UsualReport.of(NODE, 1).abilities(said).build();
 
             assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);

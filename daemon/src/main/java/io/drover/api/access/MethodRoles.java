@@ -1,8 +1,10 @@
 package io.drover.api.access;
 
 import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.EnsembleServiceGrpc;
+import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.HostCheckServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.InventoryServiceGrpc;
@@ -39,6 +41,8 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getWatchOperationMethod(),
                 ClusterServiceGrpc.getListEventsMethod(),
                 ClusterServiceGrpc.getGetIncidentMethod(),
+                ClusterServiceGrpc.getGetAvailabilityMethod(),
+                ClusterServiceGrpc.getGetLoadMethod(),
                 ClusterServiceGrpc.getWatchEventsMethod(),
                 RehearsalServiceGrpc.getListRehearsalsMethod(),
                 AccessServiceGrpc.getCreateLoginLinkMethod(),
@@ -53,6 +57,8 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getBalanceMethod(),
                 ClusterServiceGrpc.getStopClusterMethod(),
                 ClusterServiceGrpc.getSetMaintenanceMethod(),
+                ClusterServiceGrpc.getStartMaintenanceMethod(),
+                ClusterServiceGrpc.getResumeMaintenanceMethod(),
                 ClusterServiceGrpc.getPauseMaintenanceMethod(),
                 ClusterServiceGrpc.getCancelMaintenanceMethod(),
                 ClusterServiceGrpc.getClearQuarantineMethod(),
@@ -95,6 +101,9 @@ public final class MethodRoles {
         declare(
                 AccessRole.AGENT,
                 ReportServiceGrpc.getReportMethod(),
+                ChoreServiceGrpc.getRunChoreMethod(),
+                HistoryServiceGrpc.getListWatchesMethod(),
+                HistoryServiceGrpc.getListLoadMethod(),
                 InventoryServiceGrpc.getListHostVmsMethod(),
                 InventoryServiceGrpc.getGetRoleOwnersMethod(),
                 InventoryServiceGrpc.getRemoveRoleMethod(),

@@ -11,12 +11,19 @@ final class PageFiles {
     private static final String HTML = "text/html; charset=utf-8";
     private static final String SCRIPT = "text/javascript; charset=utf-8";
 
+    private static final String STYLES = "text/css; charset=utf-8";
+    private static final String UPLOT = "/META-INF/resources/webjars/uplot/1.6.30/dist/";
+
     private static final List<String> MODULES = List.of(
             "page",
             "live",
             "format",
             "overview",
             "hosts",
+            "host",
+            "vm",
+            "graph",
+            "availability",
             "vms",
             "discover",
             "operations",
@@ -52,7 +59,9 @@ final class PageFiles {
         MODULES.forEach(name -> assets.put("/" + name + ".js", () -> Page.resource(name + ".js", SCRIPT)));
         assets.put(
                 "/lit-html.js", () -> Page.resource("/META-INF/resources/webjars/lit-html/3.3.2/lit-html.js", SCRIPT));
-        assets.put("/page.css", () -> Page.resource("page.css", "text/css; charset=utf-8"));
+        assets.put("/uplot.js", () -> Page.resource(UPLOT + "uPlot.esm.js", SCRIPT));
+        assets.put("/uplot.css", () -> Page.resource(UPLOT + "uPlot.min.css", STYLES));
+        assets.put("/page.css", () -> Page.resource("page.css", STYLES));
         assets.put("/icon.svg", () -> Page.resource("icon.svg", "image/svg+xml"));
         return assets;
     }

@@ -29,7 +29,7 @@ public record Query(int pageSize, String pageToken, int limit) {
         Map<String, String> values = values(uri);
         return new Selection(
                 values.getOrDefault("view", ""),
-                values.getOrDefault("filter", ""),
+                values.getOrDefault("name", values.getOrDefault("filter", "")),
                 values.getOrDefault("sort", ""),
                 number(values, "page"));
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoJson;
 import io.drover.api.json.ProtoWords;
+import io.drover.model.text.NameOrder;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -30,8 +31,10 @@ import java.util.stream.Stream;
 /**
  * Cuts a status down to what one view of the page shows, so that the browser's work does not grow with the cluster. Pure.
  *
- * @param view {@code hosts}, {@code vms}, or {@code placement} for the VMs that start after others; any other gets neither hosts nor VMs
- * @param filter words that must all occur in a name, state, node or message, in any case
+ * @param view {@code hosts}, {@code host}, {@code vms}, {@code vm}, or {@code placement} for the VMs that start after
+ *     others; any other gets neither hosts nor VMs
+ * @param filter the name of the one host or VM; otherwise words that must all occur in a name, state, node or message,
+ *     in any case, with * for any text
  * @param sort a column of the VM table, with a leading minus for descending order
  * @param page from 0; the last page stands in for any later one
  */
@@ -40,7 +43,6 @@ record Selection(String view, String filter, String sort, int page) {
     private static final int VMS_OF_HOST = 24;
     private static final int ROWS = 50;
     private static final int STEPS = 50;
-    private static final int PROBLEMS = 20;
     private static final int OPERATIONS = 30;
 
     /** Returns the cut-down {@code status}, and the totals that were cut off. */
@@ -48,12 +50,10 @@ record Selection(String view, String filter, String sort, int page) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         GetStatusResponse.Builder shown =
                 whole.toBuilder().clearNodes().clearVms().clearOperations().clearOpenNodes();
-        shown.clearProblems().addAllProblems(first(PROBLEMS, whole.getProblemsList().stream()));
-        shown.clearProblemDetails().addAllProblemDetails(first(PROBLEMS, whole.getProblemDetailsList().stream()));
-        shown.clearToDo().addAllToDo(first(PROBLEMS, whole.getToDoList().stream()));
+        shown.clearProblems().clearProblemDetails().clearToDo();
         shown.getSettingsBuilder().clearRules();
         tree.set("failovers", Failovers.of(whole));
-        tree.put("problems", whole.getProblemsCount()).put("openNodes", whole.getOpenNodesCount());
+        tree.put("openNodes", whole.getOpenNodesCount()).setAll(Headline.of(whole));
         count(whole.getNodesList(), NodeStatus::getState, tree.putObject("nodes"));
         count(whole.getVmsList(), VmStatus::getState, tree.putObject("vms"));
         ObjectNode steps = tree.putObject("steps");
@@ -67,9 +67,17 @@ record Selection(String view, String filter, String sort, int page) {
         }
         if (view.equals("hosts")) {
             hosts(whole, shown, tree);
-        } else if (view.equals("vms")) {
+        } else if (view.equals("vm")) {
+            whole.getVmsList().stream()
+                    .filter(vm -> vm.getName().equalsIgnoreCase(filter))
+                    .forEach(shown::addVms);
+        } else if (view.equals("vms") || view.equals("host")) {
+            boolean isOfHost = view.equals("host");
+            whole.getNodesList().stream()
+                    .filter(node -> isOfHost && node.getName().equalsIgnoreCase(filter))
+                    .forEach(node -> shown.addNodes(node.toBuilder().clearVms()));
             List<VmStatus> matching = whole.getVmsList().stream()
-                    .filter(matcher(Selection::text))
+                    .filter(isOfHost ? vm -> vm.getNode().equalsIgnoreCase(filter) : matcher(Selection::text))
                     .sorted(order())
                     .toList();
             paged(matching, ROWS, tree).forEach(vm -> shown.addVms(brief(vm)));
@@ -91,6 +99,7 @@ record Selection(String view, String filter, String sort, int page) {
         List<NodeStatus> matching = new ArrayList<>(whole.getNodesList().stream()
                 .filter(matcher(
                         node -> node.getName() + " " + ProtoWords.of(node.getState()) + " " + node.getMessage()))
+                .sorted(Comparator.comparing(NodeStatus::getName, NameOrder::compare))
                 .toList());
         if (matching.size() > HOSTS) {
             // Only then, because cards that change places are hard to follow.
@@ -117,7 +126,7 @@ record Selection(String view, String filter, String sort, int page) {
             first(VMS_OF_HOST, here.stream()).forEach(vm -> vms.add(brief(vm)));
         });
         vms.stream()
-                .sorted(Comparator.comparing(VmStatus::getName, String.CASE_INSENSITIVE_ORDER))
+                .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
                 .forEach(shown::addVms);
     }
 
@@ -129,11 +138,26 @@ record Selection(String view, String filter, String sort, int page) {
     }
 
     private <T> Predicate<T> matcher(Function<T, String> text) {
-        List<String> words = Stream.of(filter.toLowerCase(Locale.ROOT).split(" ", -1))
+        List<String[]> words = Stream.of(filter.toLowerCase(Locale.ROOT).split(" ", -1))
                 .filter(word -> !word.isEmpty())
+                .map(word -> word.split("\\*", -1))
                 .toList();
-        return item ->
-                words.isEmpty() || words.stream().allMatch(text.apply(item).toLowerCase(Locale.ROOT)::contains);
+        return item -> {
+            String all = words.isEmpty() ? "" : text.apply(item).toLowerCase(Locale.ROOT);
+            return words.stream().allMatch(parts -> hasInOrder(all, parts));
+        };
+    }
+
+    private static boolean hasInOrder(String text, String[] parts) {
+        int from = 0;
+        for (String part : parts) {
+            int at = text.indexOf(part, from);
+            if (at < 0) {
+                return false;
+            }
+            from = at + part.length();
+        }
+        return true;
     }
 
     private static String text(VmStatus vm) {
@@ -141,7 +165,7 @@ record Selection(String view, String filter, String sort, int page) {
     }
 
     private Comparator<VmStatus> order() {
-        Comparator<VmStatus> byName = Comparator.comparing(VmStatus::getName, String.CASE_INSENSITIVE_ORDER);
+        Comparator<VmStatus> byName = Comparator.comparing(VmStatus::getName, NameOrder::compare);
         Comparator<VmStatus> column = switch (sort.replace("-", "")) {
             case "state" -> Comparator.comparing(VmStatus::getState);
             case "node" -> Comparator.comparing(VmStatus::getNode);

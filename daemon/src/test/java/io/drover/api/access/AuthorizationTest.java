@@ -168,15 +168,15 @@ class AuthorizationTest {
         List<String> all = methods().map(MethodDescriptor::getBareMethodName).toList();
         List<String> viewer = words(
                 "Join GetStatus GetQuorum GetConfig GetCapacity ExplainVm ListOperations GetOperation WatchOperation ListEvents"
-                        + " WatchEvents DiscoverVms GetIncident GetBackup CreateLoginLink");
+                        + " WatchEvents DiscoverVms GetIncident GetAvailability GetLoad GetBackup CreateLoginLink");
         List<String> operator = new ArrayList<>(viewer);
         operator.addAll(words(
                 "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm MigrateVm CancelVm CancelOperation"
-                        + " PauseMaintenance CancelMaintenance"));
+                        + " StartMaintenance ResumeMaintenance PauseMaintenance CancelMaintenance"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"
-                        + " ListHostVms GetRoleOwners RemoveRole"));
+                        + " ListHostVms GetRoleOwners RemoveRole RunChore ListWatches ListLoad"));
 
         assertThat(allowed(as(AccessRole.VIEWER))).hasSameElementsAs(viewer);
         assertThat(allowed(as(AccessRole.OPERATOR))).hasSameElementsAs(operator);

@@ -1,5 +1,8 @@
 package io.drover.proto.client;
 
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
 import com.google.protobuf.Timestamp;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
@@ -18,9 +21,11 @@ public final class EventFilter implements Predicate<Event> {
 
     private final ListEventsRequest request;
     private final Pattern node;
+    private final List<String> words;
 
     public EventFilter(ListEventsRequest request) {
         this.request = request;
+        this.words = Stream.of(request.getWords().toLowerCase(Locale.ROOT).split(" ", -1)).filter(word -> !word.isEmpty()).toList();
         // An address has dots too, but no domain.
         String host = request.getNode().replaceFirst("\\.[^0-9].*", "");
         this.node =
@@ -31,6 +36,7 @@ public final class EventFilter implements Predicate<Event> {
     public boolean isEmpty() {
         return request.getVm().isEmpty()
                 && request.getNode().isEmpty()
+                && words.isEmpty()
                 && !request.hasSince()
                 && !request.hasUntil()
                 && request.getLeastSeverityValue() <= Severity.SEVERITY_INFO_VALUE;
@@ -42,7 +48,13 @@ public final class EventFilter implements Predicate<Event> {
                 && (!request.hasSince() || EARLIER_FIRST.compare(event.getAt(), request.getSince()) >= 0)
                 && (!request.hasUntil() || EARLIER_FIRST.compare(event.getAt(), request.getUntil()) < 0)
                 && (request.getVm().isEmpty() || concernsVm(event))
-                && (request.getNode().isEmpty() || concernsNode(event));
+                && (request.getNode().isEmpty() || concernsNode(event))
+                && (words.isEmpty() || hasWords(event));
+    }
+
+    private boolean hasWords(Event event) {
+        String text = String.join(" ", event.getSubject(), event.getText(), event.getActor()).toLowerCase(Locale.ROOT);
+        return words.stream().allMatch(text::contains);
     }
 
     private boolean concernsVm(Event event) {
