@@ -67,6 +67,7 @@ final class CommandTree {
         commands.put("disarm", DisarmCommand::new);
         commands.put("events", EventsCommand::new);
         commands.put("incident", IncidentCommand::new);
+        commands.put("availability", AvailabilityCommand::new);
         commands.put("support-bundle", SupportBundleCommand::new);
         commands.put("notify", NotifyCommand::new);
         commands.put("backup", BackupCommand::new);

@@ -10,6 +10,7 @@ import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
 /** {@code drover incident}. */
 @Command(
@@ -20,6 +21,9 @@ final class IncidentCommand extends BaseCommand.Client {
     @Mixin
     private final PeriodOptions period = new PeriodOptions();
 
+    @Option(names = "--list", description = "Instead list the incidents of the period, newest first.")
+    private boolean isList;
+
     @Override
     ExitCode run(ClusterClient client) {
         Surroundings here = program().surroundings();
@@ -27,7 +31,11 @@ final class IncidentCommand extends BaseCommand.Client {
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
         GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()));
         Printer printer = program().printer();
-        printer.print(() -> ProtoJson.tree(answer), () -> IncidentView.show(answer, here.zone(), printer.colours()));
+        printer.print(
+                () -> ProtoJson.tree(answer),
+                () -> isList
+                        ? IncidentView.list(answer, here.zone(), printer.colours())
+                        : IncidentView.show(answer, here.zone(), printer.colours()));
         return ExitCode.DONE;
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.cli;
 
 import io.drover.cli.client.ClusterClient;
+import io.drover.cli.shell.CommandException;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.DrainPolicy;
 import io.drover.model.NodeId;
@@ -12,6 +13,7 @@ import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
@@ -22,10 +24,29 @@ import java.time.Duration;
 /** The calls of a maintenance run. They are ordinary requests, which follow the coordinator wherever it moves. */
 record MaintenanceCalls(WriteCommand command, ClusterClient client) {
 
-    /** Reads the record, and waits for a coordinator as a write does. */
     static MaintenanceRecord read(ClusterClient client) {
-        return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
-                .getMaintenance();
+        return config(client).getMaintenance();
+    }
+
+    /** Waits for a coordinator as a write does. */
+    static GetConfigResponse config(ClusterClient client) {
+        return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
+    }
+
+    /** Agents up to release 0.3.0 refuse it, and then expect none. */
+    void giveSignOfLife(String runner) {
+        SetMaintenanceRequest.Builder request =
+                SetMaintenanceRequest.newBuilder().setSignOfLife(true);
+        request.getMaintenanceBuilder().setRunner(runner);
+        try {
+            command.write(
+                    client,
+                    (stub, context) ->
+                            stub.setMaintenance(request.setContext(context).build()),
+                    false);
+        } catch (CommandException lost) {
+            // The next one follows, and the run itself notices a cluster that is away.
+        }
     }
 
     void store(MaintenanceRecord run, boolean isDryRun) {

@@ -1,34 +1,38 @@
 package io.drover.cli;
 
-import io.drover.api.json.ProtoJson;
 import io.drover.api.maintenance.Interruption;
 import io.drover.api.maintenance.Sights;
 import io.drover.cli.client.ClusterClient;
+import io.drover.cli.output.MaintenanceView;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.Quantities;
-import io.drover.cli.output.StateLabels;
-import io.drover.cli.output.Table;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.model.FaultKind;
 import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.ResumeMaintenanceRequest;
+import io.drover.proto.v1.ResumeMaintenanceResponse;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** {@code drover maintenance}. The cluster keeps the progress; the work is done where the command is typed. */
+/** {@code drover maintenance}. The cluster keeps the progress; it leads the run itself, or this process does. */
 @Command(
         name = "maintenance",
         description = "Works on one host after the other: drains it, runs a command, waits for it and takes it back.",
         subcommands = {
+            MaintenanceStartCommand.class,
             MaintenanceCommand.Begin.class,
             MaintenanceCommand.Status.class,
             MaintenanceCommand.Pause.class,
@@ -79,7 +83,7 @@ final class MaintenanceCommand {
     @Command(
             name = "run",
             description = {
-                "Begins a run, and works through it until it ends or is paused.",
+                "Begins a run with your own command, and leads it from this terminal until it ends or is paused.",
                 "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended.",
                 "--dry-run tries each host's drain. Exit code 3: a VM would stay."
             })
@@ -97,6 +101,7 @@ final class MaintenanceCommand {
 
         @Override
         ExitCode run(ClusterClient client) {
+            MaintenanceRunner run = new MaintenanceRunner(this, client, work);
             MaintenanceRecord last = MaintenanceCalls.read(client);
             if (last.getPendingCount() > 0) {
                 throw CommandException.of(
@@ -107,7 +112,6 @@ final class MaintenanceCommand {
                         "or end it: drover maintenance cancel");
             }
             List<String> hosts = hosts(client.status());
-            MaintenanceRunner run = new MaintenanceRunner(this, client, work);
             Maintenance first = MaintenanceCodec.fromProto(last)
                     .followedBy(hosts.stream().map(NodeId::new).toList())
                     .ledBy(run.name());
@@ -149,19 +153,23 @@ final class MaintenanceCommand {
     /** {@code drover maintenance resume}. */
     @Command(
             name = "resume",
-            description = "Goes on with a run, from any machine. A command that was interrupted runs again.")
+            description =
+                    "Goes on with a run, from any machine. Without --command, the cluster leads it. A command that was interrupted runs again.")
     static final class Resume extends Change {
 
         @Mixin
         private MaintenanceOptions work = new MaintenanceOptions();
 
-        @Option(names = "--force", description = "Take the run over from a process that was killed.")
+        @Option(names = "--force", description = "Take the run over from a process that may still live.")
         private boolean force;
 
         @Override
         ExitCode run(ClusterClient client) {
+            if (!work.hasCommand()) {
+                return byCluster(client);
+            }
             MaintenanceRecord last = unfinished(client);
-            if (!last.getRunner().isEmpty() && !force) {
+            if (!last.getRunner().isEmpty() && !force && !isStopped(client)) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "nothing was changed",
@@ -175,6 +183,22 @@ final class MaintenanceCommand {
                             "go on with " + String.join(", ", last.getPendingList()),
                             MaintenanceCodec.toProto(rest))
                     .orElseGet(() -> run.proceed(rest));
+        }
+
+        private static boolean isStopped(ClusterClient client) {
+            return FaultMessages.problems(client.status())
+                    .anyMatch(problem -> problem.kind() == FaultKind.MAINTENANCE_STOPPED);
+        }
+
+        private ExitCode byCluster(ClusterClient client) {
+            ResumeMaintenanceRequest.Builder request =
+                    ResumeMaintenanceRequest.newBuilder().setForce(force);
+            return carryOutChange(
+                    client,
+                    "have the cluster go on with the run",
+                    (stub, context) ->
+                            stub.resumeMaintenance(request.setContext(context).build()),
+                    ResumeMaintenanceResponse::getEffectsList);
         }
     }
 
@@ -210,25 +234,11 @@ final class MaintenanceCommand {
         }
 
         static ExitCode show(Drover program, ClusterClient client) {
-            MaintenanceRecord run = MaintenanceCalls.read(client);
-            Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
-            run.getDoneList().forEach(node -> table.row(node, "Done", ""));
-            new TreeMap<>(run.getFailedMap()).forEach((node, why) -> table.row(node, "Failed", why));
-            for (int i = 0; i < run.getPendingCount(); i++) {
-                String by = run.getRunner().isEmpty()
-                        ? "stopped: drover maintenance resume --command C"
-                        : "by " + run.getRunner();
-                table.row(
-                        run.getPending(i),
-                        i == 0 ? StateLabels.of(run.getStage()) : "Waiting",
-                        i == 0 ? by + (run.getPaused() ? "; paused" : "") : "");
-            }
+            GetConfigResponse config = MaintenanceCalls.config(client);
+            Surroundings here = program.surroundings();
             Printer printer = program.printer();
-            printer.print(
-                    () -> ProtoJson.tree(run),
-                    () -> table.isEmpty()
-                            ? List.of("no host was or is being worked on")
-                            : table.lines(printer.colours()));
+            MaintenanceView view = new MaintenanceView(config, here.clock().instant(), here.zone());
+            printer.print(view::tree, () -> view.lines(printer.colours()));
             return ExitCode.DONE;
         }
     }

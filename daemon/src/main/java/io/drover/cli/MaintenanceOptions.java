@@ -15,7 +15,6 @@ final class MaintenanceOptions {
 
     @Option(
             names = "--command",
-            required = true,
             paramLabel = "COMMAND",
             description = "Runs here in a shell, with the host's name in DROVER_NODE. Exit code 0 means success.")
     private String line = "";
@@ -48,6 +47,10 @@ final class MaintenanceOptions {
             description = "The longest time for the command, for a drain and for each wait. Default: 1h.")
     private Duration limit = Duration.ofHours(1);
 
+    boolean hasCommand() {
+        return !line.isEmpty();
+    }
+
     MaintenanceTerms terms() {
         if (reboots && !rebootLine.isBlank()) {
             throw CommandException.of(
@@ -60,7 +63,7 @@ final class MaintenanceOptions {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "nothing was changed",
-                    "--command is empty or --max-failures is negative",
+                    "--command is missing, or --max-failures is negative",
                     "drover maintenance run --help");
         }
         Reboots otherwise = rebootLine.isBlank() ? Reboots.NEVER : Reboots.ON_REQUEST;

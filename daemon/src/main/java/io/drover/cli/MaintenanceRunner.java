@@ -14,12 +14,16 @@ import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.engine.maintenance.NextStep;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.Maintenance;
+import io.drover.model.MaintenanceLead;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.MaintenanceCodec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 
 /** Leads a maintenance run from this process: carries out what {@link NextStep} decides. */
@@ -62,13 +66,19 @@ final class MaintenanceRunner {
     ExitCode proceed(Maintenance record) {
         Thread farewell = new Thread(this::release, "maintenance-farewell");
         Runtime.getRuntime().addShutdownHook(farewell);
+        ScheduledExecutorService signs = Executors.newSingleThreadScheduledExecutor();
+        long every = MaintenanceLead.SIGN_EVERY.toMillis();
         NextStep.Decided next;
         try {
+            calls.giveSignOfLife(name);
+            var unused =
+                    signs.scheduleWithFixedDelay(() -> calls.giveSignOfLife(name), every, every, TimeUnit.MILLISECONDS);
             next = decide(MaintenanceRun.of(terms, record), StepResult.NONE);
             while (!(next.step() instanceof MaintenanceStep.End)) {
                 next = decide(next.run(), carryOut(next.step()));
             }
         } finally {
+            signs.shutdownNow();
             release();
             OperationWatch.removeHook(farewell);
         }
@@ -140,7 +150,7 @@ final class MaintenanceRunner {
                         end.why(),
                         "drover quorum show",
                         "then: drover maintenance resume --command C");
-            case FINISHED, PAUSED -> MaintenanceCommand.Status.show(program, client);
+            case FINISHED, PAUSED, TOO_LATE -> MaintenanceCommand.Status.show(program, client);
             case TOO_MANY_FAILURES -> {
                 MaintenanceCommand.Status.show(program, client);
                 program.note("stopped, because more than --max-failures " + terms.maxFailures() + " have failed");

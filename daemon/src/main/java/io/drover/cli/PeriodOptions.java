@@ -57,13 +57,33 @@ final class PeriodOptions {
         if (text.isEmpty()) {
             return Optional.empty();
         }
+        return time(option, text, now, false);
+    }
+
+    /**
+     * Reads a time that is to come. A time of day is its next occurrence, and a duration counts from now.
+     *
+     * @throws CommandException if it is malformed or past
+     */
+    static Optional<Timestamp> ahead(String option, String text, ZonedDateTime now) {
+        Optional<Instant> time = text.isEmpty() ? Optional.empty() : time(option, text, now, true);
+        if (time.filter(now.toInstant()::isAfter).isPresent()) {
+            throw CommandException.of(ExitCode.USAGE, option + " " + text + " has passed", "", "write a later time");
+        }
+        return time.map(PeriodOptions::toProto);
+    }
+
+    private static Optional<Instant> time(String option, String text, ZonedDateTime now, boolean isAhead) {
         String iso = text.strip().replace(' ', 'T');
         List<Supplier<ZonedDateTime>> forms = List.of(
-                () -> now.with(LocalTime.parse(iso.indexOf(':') == 1 ? "0" + iso : iso)),
+                () -> {
+                    ZonedDateTime today = now.with(LocalTime.parse(iso.indexOf(':') == 1 ? "0" + iso : iso));
+                    return isAhead && !today.isAfter(now) ? today.plusDays(1) : today;
+                },
                 () -> LocalDate.parse(iso).atStartOfDay(now.getZone()),
                 () -> LocalDateTime.parse(iso).atZone(now.getZone()),
                 () -> OffsetDateTime.parse(iso).toZonedDateTime(),
-                () -> now.minus(new Durations().convert(text)));
+                () -> now.plus(new Durations().convert(text).multipliedBy(isAhead ? 1 : -1)));
         for (Supplier<ZonedDateTime> form : forms) {
             try {
                 return Optional.of(form.get().toInstant());
@@ -75,7 +95,8 @@ final class PeriodOptions {
                 ExitCode.USAGE,
                 option + ": '" + text + "' is not a time",
                 "",
-                "write an age such as 2h, today's 14:30, a date such as 2026-03-01, or '2026-03-01 14:30'");
+                (isAhead ? "write a delay such as 2h, the next 14:30" : "write an age such as 2h, today's 14:30")
+                        + ", a date such as 2026-03-01, or '2026-03-01 14:30'");
     }
 
     private static Timestamp toProto(Instant time) {

@@ -164,7 +164,7 @@ class DocumentsTest {
 
                 ## The cluster's settings
 
-                Change them with `drover config set NAME=VALUE`. See [how to choose](../operate.md#choosing-the-settings).
+                Change them with `drover config set NAME=VALUE`. See [how to choose](../leases.md#choosing-the-settings).
                 """);
         append(ClusterSettings.SETTINGS, text);
         text.append("""

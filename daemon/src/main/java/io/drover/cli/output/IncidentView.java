@@ -51,4 +51,11 @@ public final class IncidentView {
     private static String told(Event event, ZoneId zone) {
         return Quantities.date(event.getAt(), zone) + "  " + event.getSubject() + ": " + event.getText();
     }
+
+    /** Renders one row for each incident. */
+    public static List<String> list(GetIncidentResponse answer, ZoneId zone, boolean colours) {
+        Table table = new Table().column("TIME").column("INCIDENT");
+        answer.getPastList().forEach(past -> table.row(Quantities.date(past.getAt(), zone), past.getSummary()));
+        return table.isEmpty() ? show(answer, zone, colours) : table.lines(colours);
+    }
 }

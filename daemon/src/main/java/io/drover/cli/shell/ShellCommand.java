@@ -6,13 +6,14 @@ import java.io.InputStream;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /** An operator's command line, run by the system's shell without input. Its output goes to the notes. */
 public record ShellCommand(String line, Surroundings surroundings) {
 
-    /** The exit code after Ctrl-C, which reaches the command as well as this process. */
-    private static final int INTERRUPTED = 130;
+    /** The exit codes after the terminal's end and after Ctrl-C, which reach the command as well as this process. */
+    private static final Set<Integer> INTERRUPTED = Set.of(129, 130);
 
     /** A process that the command leaves behind may keep its output open. */
     private static final Duration LAST_OUTPUT = Duration.ofSeconds(1);
@@ -53,7 +54,7 @@ public record ShellCommand(String line, Surroundings surroundings) {
                 return Outcome.failed("did not end within " + DurationText.format(limit));
             }
             copier.join(LAST_OUTPUT.toMillis());
-            if (process.exitValue() == INTERRUPTED) {
+            if (INTERRUPTED.contains(process.exitValue())) {
                 throw interrupted();
             }
             return new Outcome(process.exitValue(), "exited with " + process.exitValue());

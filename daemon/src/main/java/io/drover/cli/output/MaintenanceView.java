@@ -1,0 +1,72 @@
+package io.drover.cli.output;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
+import io.drover.proto.v1.GetConfigResponse;
+import io.drover.proto.v1.MaintenanceLead;
+import io.drover.proto.v1.MaintenanceOrder;
+import io.drover.proto.v1.MaintenanceRecord;
+import java.time.Instant;
+import java.time.ZoneId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+
+/** Shows the current or last maintenance run, and the next window. */
+public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone) {
+    public JsonNode tree() {
+        ObjectNode tree = (ObjectNode) ProtoJson.tree(config.getMaintenance());
+        JsonNode whole = ProtoJson.tree(config);
+        if (config.hasMaintenanceLead()) {
+            tree.set("lead", whole.get("maintenanceLead"));
+        }
+        if (config.hasNextWindow()) {
+            tree.set("nextWindow", whole.get("nextWindow"));
+        }
+        return tree;
+    }
+
+    public List<String> lines(boolean colours) {
+        MaintenanceRecord run = config.getMaintenance();
+        Table table = new Table().column("NODE").column("STATE").column("MESSAGE");
+        run.getDoneList().forEach(node -> table.row(node, "Done", ""));
+        new TreeMap<>(run.getFailedMap()).forEach((node, why) -> table.row(node, "Failed", why));
+        for (int i = 0; i < run.getPendingCount(); i++) {
+            table.row(
+                    run.getPending(i),
+                    i == 0 ? StateLabels.of(run.getStage()) : "Waiting",
+                    i == 0 ? progress(run) : "");
+        }
+        List<String> lines =
+                new ArrayList<>(table.isEmpty() ? List.of("no host was or is being worked on") : table.lines(colours));
+        if (config.hasNextWindow()) {
+            lines.add("the next window opens at " + Quantities.date(config.getNextWindow(), zone));
+        }
+        return lines;
+    }
+
+    private String progress(MaintenanceRecord run) {
+        MaintenanceLead lead = config.getMaintenanceLead();
+        MaintenanceOrder order = lead.getOrder();
+        List<String> parts = new ArrayList<>();
+        if (run.getRunner().isEmpty()) {
+            parts.add("stopped: drover maintenance resume" + (lead.hasOrder() ? "" : " --command C"));
+        } else {
+            parts.add("by " + run.getRunner());
+            if (lead.hasHeardAt()) {
+                parts.add("last heard at " + Quantities.date(lead.getHeardAt(), zone));
+            }
+            if (lead.hasOrder() && Quantities.instant(order.getAt()).isAfter(now)) {
+                parts.add("from " + Quantities.date(order.getAt(), zone));
+            }
+            if (order.hasUntil()) {
+                parts.add("no host is begun after " + Quantities.date(order.getUntil(), zone));
+            }
+        }
+        parts.add(run.getPaused() ? "paused" : "");
+        parts.add(lead.getNote());
+        return parts.stream().filter(part -> !part.isEmpty()).collect(Collectors.joining("; "));
+    }
+}
