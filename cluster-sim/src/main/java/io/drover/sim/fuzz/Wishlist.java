@@ -137,7 +137,7 @@ final class Wishlist {
                 : Optional.of(new AffinityRule("rule" + number, kind, vms, isEnforced, scope));
     }
 
-    /** Some runs lose their process, and a second one takes them over. */
+    /** The cluster leads some runs. Others lose their process, and a second one takes them over. */
     private List<Scenario.Moment> maintenance(long at) {
         Immovable[] choices = Immovable.values();
         Immovable immovable = choices[dice.below(choices.length)];
@@ -147,7 +147,8 @@ final class Wishlist {
         List<NodeId> failsOn = dice.chance(0.3) ? List.of(chance.node()) : List.of();
         Act whole = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.empty());
         if (dice.chance(0.6)) {
-            return List.of(at(at, whole));
+            boolean isOwn = reboots == Reboots.ON_REQUEST || (reboots == Reboots.ALWAYS && maxFailures % 2 == 0);
+            return List.of(at(at, isOwn ? new Act.StartMaintenance(immovable, limit, maxFailures, failsOn) : whole));
         }
         Duration life = Duration.ofSeconds(dice.between(2, 40));
         Act killed = new Act.Maintenance(immovable, reboots, limit, maxFailures, failsOn, Optional.of(life));

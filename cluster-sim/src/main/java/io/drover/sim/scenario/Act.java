@@ -197,6 +197,17 @@ public sealed interface Act {
             Optional<Duration> killedAfter)
             implements Act {}
 
+    /**
+     * Every host gets an update that needs a reboot, and the cluster is asked to lead the run.
+     *
+     * @param failsOn the hosts on which the update fails
+     */
+    record StartMaintenance(Immovable immovable, Duration limit, int maxFailures, List<NodeId> failsOn)
+            implements Act {}
+
+    /** Ends the maintenance run. */
+    record CancelMaintenance() implements Act {}
+
     /** Everything that was broken works again, and everything is switched on. */
     record RepairAll() implements Act {}
 

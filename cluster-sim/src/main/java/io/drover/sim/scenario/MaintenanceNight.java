@@ -1,9 +1,6 @@
 package io.drover.sim.scenario;
 
-import io.drover.api.StatusResponses;
-import io.drover.api.maintenance.Sights;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.maintenance.Chore;
 import io.drover.engine.maintenance.ClusterSight;
@@ -15,13 +12,14 @@ import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.engine.maintenance.NextStep;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.DrainPolicy;
-import io.drover.model.FailbackMode;
 import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.node.maintenance.StepRequest;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.kernel.Kernel;
+import io.drover.sim.shell.AgentUpdates;
 import io.drover.sim.shell.OperatorConsole;
 import io.drover.sim.shell.SimCluster;
 import java.util.List;
@@ -92,42 +90,20 @@ final class MaintenanceNight {
     private void carryOut(MaintenanceStep step, Consumer<StepResult> then) {
         if (step instanceof MaintenanceStep.Wait) {
             after(SECOND, () -> then.accept(StepResult.NONE));
-        } else if (step instanceof MaintenanceStep.TryDrain drain) {
-            ask(drain(drain.node(), drain.policy(), true), MaintenanceNight::tried, then);
-        } else if (step instanceof MaintenanceStep.Drain drain) {
-            ask(drain(drain.node(), drain.policy(), false), MaintenanceNight::begun, then);
         } else if (step instanceof MaintenanceStep.Follow follow) {
             follow(follow.drain(), then);
         } else if (step instanceof MaintenanceStep.Execute execute) {
             execute(execute, code -> then.accept(new StepResult.Exited(code, "exited with " + code)));
-        } else if (step instanceof MaintenanceStep.Resume resume) {
-            ask(
-                    new Request.Resume(context(false), resume.node(), FailbackMode.IMMEDIATE),
-                    MaintenanceNight::begun,
-                    then);
-        } else if (step instanceof MaintenanceStep.Cancel cancel) {
-            ask(new Request.CancelOperation(context(false), cancel.operation()), done -> StepResult.NONE, then);
         } else if (step instanceof MaintenanceStep.Store store) {
             update(store::onto, then);
-        } else {
+        } else if (step instanceof MaintenanceStep.End) {
             note(step.toString());
             update(stored -> stored.releasedBy(name), result -> kill());
+        } else {
+            StepRequest call =
+                    StepRequest.of(step, terms.limit(), this::context).orElseThrow();
+            ask(call.request(), call.result(), then);
         }
-    }
-
-    private Request drain(NodeId node, DrainPolicy policy, boolean isDryRun) {
-        return new Request.Drain(context(isDryRun), node, Optional.empty(), Optional.of(terms.limit()), policy);
-    }
-
-    private static StepResult tried(AcceptedRequest dryRun) {
-        return new StepResult.Tried(dryRun.plan().blocked().stream()
-                .map(blocked ->
-                        new StepResult.Staying(blocked.vm().orElseThrow().value(), blocked.why()))
-                .toList());
-    }
-
-    private static StepResult begun(AcceptedRequest accepted) {
-        return accepted.operation().<StepResult>map(StepResult.Begun::new).orElse(StepResult.NONE);
     }
 
     private void follow(OperationId id, Consumer<StepResult> then) {
@@ -153,7 +129,7 @@ final class MaintenanceNight {
 
     private void update(UnaryOperator<Maintenance> change, Consumer<StepResult> then) {
         Optional<Maintenance> stored =
-                view().map(view -> view.settings().maintenance().orElse(Maintenance.NONE));
+                view().map(view -> view.settings().maintenanceRun().orElse(Maintenance.NONE));
         if (stored.isEmpty()) {
             then.accept(new StepResult.Unanswered(NOBODY));
             return;
@@ -181,13 +157,8 @@ final class MaintenanceNight {
         return new Request.Context("operator", "as the scenario says", isDryRun, name + "-" + ++asked);
     }
 
-    /** Goes through the status, as the command does. */
     private ClusterSight sight() {
-        return view().<ClusterSight>map(
-                        view -> Sights.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
-                                .setCoordinator("somebody")
-                                .build()))
-                .orElse(new ClusterSight.Unseen(NOBODY));
+        return view().map(AgentUpdates::sightOf).orElse(new ClusterSight.Unseen(NOBODY));
     }
 
     private Optional<ClusterView> view() {

@@ -80,7 +80,8 @@ public record Scenario(
                         .flatMap(moment -> moment.acts().stream())
                         .anyMatch(act -> act instanceof Act.AddRule
                                 || act instanceof Act.StopCluster
-                                || act instanceof Act.Maintenance);
+                                || act instanceof Act.Maintenance
+                                || act instanceof Act.StartMaintenance);
     }
 
     /** Returns what a laboratory's operator does at {@link #repairAt}. */

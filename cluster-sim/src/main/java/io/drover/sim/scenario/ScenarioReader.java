@@ -89,7 +89,7 @@ public final class ScenarioReader {
         Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(guests, settings(cluster, needsCare(guests, timeline))),
+                plan(guests, settings(cluster, needsCare(guests, timeline), startsMaintenance(timeline))),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -132,6 +132,12 @@ public final class ScenarioReader {
                 root.optional("secondNetwork", ValueKind.TRUTH, false));
     }
 
+    private static boolean startsMaintenance(List<Scenario.Moment> timeline) {
+        return timeline.stream()
+                .flatMap(moment -> moment.acts().stream())
+                .anyMatch(Act.StartMaintenance.class::isInstance);
+    }
+
     private static boolean needsCare(List<ClusterPlan.Vm> vms, List<Scenario.Moment> timeline) {
         return vms.stream().anyMatch(vm -> !vm.spec().isProtected())
                 || timeline.stream()
@@ -142,7 +148,7 @@ public final class ScenarioReader {
                                 || (act instanceof Act.Drain drain && drain.immovable() != Immovable.FAIL));
     }
 
-    private ClusterSettings settings(ClusterFields cluster, boolean needsCare) {
+    private ClusterSettings settings(ClusterFields cluster, boolean needsCare, boolean startsMaintenance) {
         ClusterSettings settings = root.section("settings")
                 .flatMap(ClusterFields.settings()::readWhole)
                 .orElse(ClusterSettings.UNSTORED);
@@ -155,7 +161,9 @@ public final class ScenarioReader {
         List<AffinityRule> rules = all(root.sections("rules"), number -> cluster.rule("rule" + number));
         // As in an upgraded cluster, the level is the lowest that can store the scenario's start.
         int needed = FeatureLevel.FIRST;
-        if (needsCare) {
+        if (startsMaintenance) {
+            needed = FeatureLevel.OWN_MAINTENANCE;
+        } else if (needsCare) {
             needed = FeatureLevel.CARE;
         } else if (rules.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
             needed = FeatureLevel.RULE_SCOPES;

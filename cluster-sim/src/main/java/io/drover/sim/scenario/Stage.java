@@ -64,6 +64,10 @@ public final class Stage {
             command(command instanceof Act.Add add ? importing(add) : command);
         } else if (act instanceof Act.Maintenance run) {
             night = night.filter(last -> !last.isOver()).or(() -> Optional.of(new MaintenanceNight(cluster, run)));
+        } else if (act instanceof Act.StartMaintenance start) {
+            new MaintenanceDesk(cluster).start(start);
+        } else if (act instanceof Act.CancelMaintenance) {
+            new MaintenanceDesk(cluster).cancel();
         } else if (act instanceof Act.Outside outside) {
             performOutside(outside);
         } else if (act instanceof Act.Power power) {
@@ -306,6 +310,7 @@ public final class Stage {
         cluster.disturb();
         ambushes.end();
         night.ifPresent(MaintenanceNight::kill);
+        cluster.updates().withdraw();
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();

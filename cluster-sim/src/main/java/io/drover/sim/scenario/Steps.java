@@ -172,6 +172,14 @@ final class Steps {
                 Field.list("failsOn", cluster.node),
                 Field.optional("killedAfter", ScenarioValues.MOMENT));
         add(
+                "startMaintenance",
+                Act.StartMaintenance.class,
+                IMMOVABLE,
+                Field.optional("limit", ScenarioValues.MOMENT, Duration.ofHours(1)),
+                Field.optional("maxFailures", ValueKind.integer(0, Limits.NODES), 0),
+                Field.list("failsOn", cluster.node));
+        add("cancelMaintenance", Act.CancelMaintenance.class);
+        add(
                 "resume",
                 Act.Resume.class,
                 node,

@@ -40,6 +40,7 @@ public final class SimAgent {
     private final VirtualLoop loop;
     private final Node node;
     private final Optional<AgentServer> server;
+    private final AgentUpdates updates;
     private final boolean hasShares;
     private boolean isOpen;
 
@@ -96,6 +97,7 @@ public final class SimAgent {
         this.server = cluster.plan()
                 .replaceAfter()
                 .map(after -> new AgentServer(cluster.world(), machine, store.client(), after));
+        this.updates = new AgentUpdates(cluster, machine, node, loop, log);
         node.start();
     }
 
@@ -164,6 +166,10 @@ public final class SimAgent {
     /** Returns when a read last delivered a request to stop this VM, in the kernel's nanoseconds. */
     public Optional<Long> stopReadAt(VmId vm) {
         return store.stopReadAt(vm);
+    }
+
+    AgentUpdates updates() {
+        return updates;
     }
 
     LeaseParts lease() {

@@ -41,6 +41,7 @@ public final class SimCluster {
     private static final long WALL_OFFSET = 2 * SECOND;
     private static final long RESTART = 2 * SECOND;
 
+    private final HostUpdates updates = new HostUpdates();
     private final ClusterPlan plan;
     private final Defects defects;
     private final World world;
@@ -462,5 +463,9 @@ public final class SimCluster {
                         .filter(host -> host.hypervisor().state(vm.id()).isPresent())
                         .map(Machine::id)
                         .findFirst();
+    }
+
+    public HostUpdates updates() {
+        return updates;
     }
 }

@@ -248,4 +248,9 @@ public final class WritePipeline {
     boolean isIdle() {
         return proposals.isEmpty();
     }
+
+    /** Whether writes are delayed now and then. */
+    public boolean mayLag() {
+        return faultRates.lag() > 0;
+    }
 }

@@ -1,20 +1,20 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.StartMaintenanceRequest;
 import io.drover.sim.client.DatabaseClient;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
@@ -36,6 +36,7 @@ class PatchNightLabTest {
     private static final String LOCAL = "local";
     private static final int LOCAL_NUMBER = 11;
 
+    private Path root;
     private DatabaseLab lab;
     private DatabaseClient ofShared;
     private DatabaseClient ofLocal;
@@ -43,6 +44,7 @@ class PatchNightLabTest {
     @BeforeAll
     void start(@TempDir Path root) throws Exception {
         assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
+        this.root = root;
         lab = DatabaseLab.start(
                 root,
                 Path.of("../deploy/guest/build"),
@@ -70,55 +72,75 @@ class PatchNightLabTest {
     }
 
     @Test
-    void allHostsAreRebootedAndNoConnectionBreaks(@TempDir Path folder) throws Exception {
+    void theClusterRebootsAllItsHostsAndNoConnectionBreaks() throws Exception {
         int broken = ofShared.tally().connectionsBroken();
         List<String> homes = homes();
-        WorkedHosts hosts = new WorkedHosts(folder);
-        try (Command run = begin(hosts, "node1,node2,node3")) {
-            for (String node : lab.cluster().nodes()) {
-                hosts.patch(host(node));
-            }
-            assertThat(run.result().code()).as(run.result().all()).isZero();
+        WorkedHosts hosts = start("node1", "node2", "node3");
+
+        for (String node : lab.cluster().nodes()) {
+            hosts.patch(host(node));
         }
+
+        assertThat(awaitEnd().getDoneList()).containsExactly("node1", "node2", "node3");
         awaitAnswers();
         assertThat(ofShared.tally().connectionsBroken()).isEqualTo(broken);
         assertThat(homes()).isEqualTo(homes);
         assertThat(host("node2").localFolder().resolve("local/disk.img")).exists();
+        assertThat(lab.cluster().events()).anyMatch(event -> event.getText().endsWith("exited with 194: 3 upgraded"));
     }
 
     @Test
-    void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts(@TempDir Path folder) throws Exception {
+    void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts() throws Exception {
         if (!homes().get(0).equals("node1")) {
             lab.move("node1", Optional.empty());
         }
         int broken = ofShared.tally().connectionsBroken();
-        WorkedHosts hosts = new WorkedHosts(folder);
-        try (Command run = begin(hosts, "node3")) {
-            hosts.awaitUpdate(host("node3"));
-            lab.cluster().crash("node1");
-            lab.cluster()
-                    .awaitStatus(
-                            "the failover",
-                            status -> Statuses.on(status, "node2").size() == 2);
-            hosts.finishUpdate(host("node3"));
-            await().atMost(LabCluster.LIMIT)
-                    .until(() -> run.errSoFar().contains("node3: waiting, because 2 of 3 voters"));
-            assertThat(hosts.isToReboot(host("node3"))).isFalse();
+        WorkedHosts hosts = start("node3");
 
-            lab.cluster().powerOn("node1");
-            hosts.reboot(host("node3"));
-            assertThat(run.result().code()).as(run.result().all()).isZero();
-        }
+        hosts.awaitUpdate(host("node3"));
+        lab.cluster().crash("node1");
+        lab.cluster()
+                .awaitStatus(
+                        "the failover", status -> Statuses.on(status, "node2").size() == 2);
+        hosts.finishUpdate(host("node3"));
+        lab.cluster()
+                .awaitStatus(
+                        "the run says why it waits",
+                        status -> status.getSettings()
+                                .getMaintenanceLead()
+                                .getNote()
+                                .contains("node3: waiting, because 2 of 3 voters"));
+        assertThat(hosts.isToReboot(host("node3"))).isFalse();
+        lab.cluster().powerOn("node1");
+        hosts.reboot(host("node3"));
+
+        assertThat(awaitEnd().getDoneList()).containsExactly("node3");
         awaitAnswers();
         assertThat(ofShared.tally().connectionsBroken()).isGreaterThan(broken);
     }
 
-    private Command begin(WorkedHosts hosts, String nodes) {
-        List<String> arguments = new ArrayList<>(hosts.run());
-        String agents =
-                lab.cluster().nodes().stream().map(node -> host(node).address()).collect(Collectors.joining(","));
-        arguments.addAll(List.of("--nodes", nodes, "--agents", agents));
-        return Command.start(hosts.folder(), Map.of(), arguments);
+    private WorkedHosts start(String... nodes) throws IOException {
+        WorkedHosts hosts = new WorkedHosts(root);
+        hosts.forget();
+        var unused = lab.cluster()
+                .ask(stub -> stub.startMaintenance(StartMaintenanceRequest.newBuilder()
+                        .setContext(LabCluster.context())
+                        .addAllNodes(List.of(nodes))
+                        .build()));
+        return hosts;
+    }
+
+    private MaintenanceRecord awaitEnd() {
+        return lab.cluster()
+                .awaitStatus(
+                        "the end of the run",
+                        status -> status.getSettings().hasMaintenance()
+                                && status.getSettings()
+                                        .getMaintenance()
+                                        .getRunner()
+                                        .isEmpty())
+                .getSettings()
+                .getMaintenance();
     }
 
     /** Returns the node of the shared guest, and then that of the local one. */

@@ -3,6 +3,7 @@ package io.drover.sim.lab;
 import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -53,5 +54,14 @@ record WorkedHosts(Path folder) {
         awaitUpdate(host);
         finishUpdate(host);
         reboot(host);
+    }
+
+    /** Removes the files of an earlier run. */
+    void forget() throws IOException {
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "{updating,updated,rebooting}.*")) {
+            for (Path file : files) {
+                Files.delete(file);
+            }
+        }
     }
 }

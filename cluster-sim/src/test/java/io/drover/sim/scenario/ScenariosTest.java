@@ -97,7 +97,7 @@ class ScenariosTest {
         assertThat(Play.play(scenario, 0).broken()).isEmpty();
     }
 
-    /** A maintenance run is a program of the client: it drains, reboots and resumes, and only notes its progress. */
+    /** The steps of maintenance runs also play the hosts' updates, so they are no plain calls. */
     @Test
     void aScenarioCanAskForEveryChangeThatAnOperatorCan() {
         Scenario scenario = ScenarioFiles.read(FOLDER.resolve("every-command-1.yaml"), warning -> {});
@@ -111,7 +111,7 @@ class ScenariosTest {
                         .distinct())
                 .containsExactlyInAnyOrderElementsOf(RequestCodec.methods().stream()
                         .map(MethodDescriptor::getBareMethodName)
-                        .filter(name -> !name.equals("SetMaintenance"))
+                        .filter(name -> !name.endsWith("Maintenance"))
                         .toList());
     }
 

@@ -1,0 +1,37 @@
+package io.drover.sim.shell;
+
+import io.drover.model.NodeId;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.Set;
+
+/** What the hosts' update commands find. It outlasts their agents and their reboots. */
+public final class HostUpdates {
+    private final Set<NodeId> awaitingReboot = new HashSet<>();
+    private final Set<NodeId> failing = new HashSet<>();
+
+    /** Gives these hosts an update that needs a reboot, and makes the command fail on those. */
+    public void publish(Collection<NodeId> hosts, Collection<NodeId> failsOn) {
+        awaitingReboot.addAll(hosts);
+        failing.clear();
+        failing.addAll(failsOn);
+    }
+
+    /** From now on, every update succeeds and needs no reboot. */
+    public void withdraw() {
+        awaitingReboot.clear();
+        failing.clear();
+    }
+
+    int exitCode(NodeId host) {
+        if (failing.contains(host)) {
+            return 1;
+        }
+        return awaitingReboot.contains(host) ? 3010 : 0;
+    }
+
+    /** Returns whether the host still needed it. */
+    boolean reboot(NodeId host) {
+        return awaitingReboot.remove(host);
+    }
+}
