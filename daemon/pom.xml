@@ -95,6 +95,13 @@
       </exclusions>
     </dependency>
     <dependency>
+      <!-- The page's graphs. PageFiles names the version too. -->
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>uplot</artifactId>
+      <version>1.6.30</version>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
       <groupId>info.picocli</groupId>
       <artifactId>picocli</artifactId>
       <version>4.7.7</version>

@@ -1,6 +1,7 @@
 // What the tests of the page share: a local cluster in a home folder of its own, and a browser tab.
-import { execFile } from "node:child_process";
-import { mkdtempSync, readFileSync, rmSync } from "node:fs";
+import assert from "node:assert/strict";
+import { execFile, spawn } from "node:child_process";
+import { appendFileSync, mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { setTimeout as pause } from "node:timers/promises";
@@ -17,6 +18,7 @@ const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, D
 export const complaints = [];
 export let page;
 let browser;
+const ownAgents = [];
 
 /** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
 export const drover = (...args) =>
@@ -25,6 +27,17 @@ export const drover = (...args) =>
       failure && !out ? reject(new Error(`drover ${args.join(" ")}: ${err}`)) : resolve(JSON.parse(out || "null")),
     ),
   );
+
+/** Restarts a node's agent with update commands that have nothing to do. */
+export async function allowUpdates(directory, node) {
+  const config = join(directory, node + ".yaml");
+  const { pid } = (await drover("local", "status")).find((agent) => agent.node === node);
+  appendFileSync(config, "\nmaintenance: {update: [echo, nothing to install], reboot: [echo]}\n");
+  process.kill(pid, "SIGTERM");
+  await eventually(() => assert.throws(() => process.kill(pid, 0)));
+  ownAgents.push(spawn(program("drover"), ["agent", "--config", config], { env: environment, stdio: "ignore" }));
+  await eventually(() => drover("maintenance", "start", "--nodes", node, "--dry-run"));
+}
 
 export async function openTab() {
   browser = await launch();
@@ -37,6 +50,7 @@ export async function openTab() {
 
 export async function cleanUp() {
   await browser?.close();
+  ownAgents.forEach((agent) => agent.kill("SIGKILL"));
   await drover("local", "down", "--yes").catch(console.error);
   rmSync(home, { recursive: true, force: true });
 }

@@ -4,6 +4,7 @@ import { writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, beforeEach, test } from "node:test";
 import {
+  allowUpdates,
   button,
   cleanUp,
   complaints,
@@ -20,6 +21,7 @@ import {
   shows,
 } from "./driver.js";
 
+const CLUSTER = join(home, "cluster");
 const MARKUP = '<img src=x onerror="alert(1)">';
 
 async function assertShowsStatus() {
@@ -29,23 +31,32 @@ async function assertShowsStatus() {
     .evaluateAll((all) =>
       all.map((card) => [
         card.dataset.node,
-        card.querySelector(".badge").textContent,
+        card.dataset.state,
         [...card.querySelectorAll(".vm")].map((vm) => [vm.querySelector("b").textContent, vm.dataset.state]),
       ]),
     );
   assert.deepEqual(
     cards,
-    status.nodes.map((node) => [
-      node.name,
-      node.state.toLowerCase(),
-      status.vms.filter((vm) => vm.node === node.name).map((vm) => [vm.name, vm.state]),
-    ]),
+    status.nodes.map((node) => [node.name, node.state, status.vms.filter((vm) => vm.node === node.name).map((vm) => [vm.name, vm.state])]),
   );
-  assert.equal(await page.locator("#problems li").count(), status.problems.length);
+  assert.equal(await page.locator("#problems details p:not(:has-text('To do'))").count(), status.problems.length);
 }
 
 before(async () => {
-  const { pages } = await drover("local", "up", "--nodes", "3", "--vms", "6", "--base-port", "0", "--start-timeout", "4m");
+  const { pages } = await drover(
+    "local",
+    "up",
+    "--nodes",
+    "3",
+    "--vms",
+    "6",
+    "--directory",
+    CLUSTER,
+    "--base-port",
+    "0",
+    "--start-timeout",
+    "4m",
+  );
   await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
   await openTab();
   await page.goto(pages[2]);
@@ -59,7 +70,8 @@ beforeEach(() => page.keyboard.press("Escape"));
 test("it shows what the status says", async () => {
   await shows(".contact", "Live from node3");
   await shows("[aria-labelledby=votes]", "3 of 3 voters answer");
-  await shows("#verdict", "All is well: 6 VMs running, 3 hosts in service.");
+  await shows("#verdict", "All is well. 6 VMs protected.");
+  await shows("#figures", "3 hosts in service · 6 VMs running");
   await eventually(assertShowsStatus);
   await inspect("hosts");
 });
@@ -87,9 +99,20 @@ test("a drain is planned, confirmed by keyboard and watched to its end", async (
   await inspect("operations");
 });
 
+test("a host has a view of its own, with graphs", async () => {
+  await open("Hosts");
+  await open("node2");
+  await shows("[aria-labelledby=guests] tbody", "vm2");
+  await shows("[aria-labelledby=checks] tbody", "memory");
+  await page.locator("drover-graph canvas").nth(1).waitFor();
+  await page.reload();
+  await shows("[aria-labelledby=load]", /Processors \d+ %/);
+  await inspect("host");
+});
+
 test("a refusal is shown instead of a button that works", async () => {
   await open("Settings");
-  await button("Change lease.duration").click();
+  await button("Change “Length of a lease”").click();
   assert.equal(await field("New value").inputValue(), "10s");
   await shows("dialog .preview", "Change the value");
   await field("New value").fill("soon");
@@ -126,6 +149,11 @@ test("rules, racks and a start order are set, and a replacement is announced", a
   await field("Starts after").fill("vm4");
   await confirm("Add");
   await shows("[aria-labelledby=order] tbody", /vm5\s*vm4.*vm6\s*vm4/s);
+  await button("Add a start order").click();
+  await field("VMs").fill("vm5");
+  await field("Starts after").fill("vm3");
+  await shows("dialog .preview", "startAfter=vm4,vm3");
+  await page.keyboard.press("Escape");
   await inspect("placement");
   await open("Capacity");
   await shows("[aria-labelledby=losses] tbody", "rack r1");
@@ -143,13 +171,14 @@ test("the cluster is disarmed and armed", async () => {
   await button("Disarm the cluster").click();
   await page.getByLabel("Reason").fill(MARKUP);
   await confirm("Disarm");
-  await shows("#problems", MARKUP);
-  await shows("#problems .advice", (await drover("status")).toDo[0]);
+  await page.locator("#problems summary", { hasText: "The cluster is disarmed" }).click();
+  await shows("#problems p", MARKUP);
+  await shows("#problems p", (await drover("status")).toDo[0]);
   await shows("[aria-labelledby=automatic] .badge", "disarmed");
   await inspect("settings");
   await page.locator("#problems").getByRole("button").click();
   await confirm("Arm");
-  await shows("#verdict", "All is well");
+  await shows("#verdict", "Nothing is wrong");
 });
 
 test("VMs are sorted, filtered, explained, stopped and started", async () => {
@@ -163,6 +192,8 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await open("vm1");
   await shows("[aria-labelledby=why]", "vm1 is running on");
   await shows("[aria-labelledby=history]", "node1");
+  await shows("[aria-labelledby=uptime] tbody", "100 %");
+  await page.locator("drover-graph canvas").nth(1).waitFor();
   await inspect("vm");
   await button("Stop vm1").click();
   await page.getByLabel("Turn it off").check();
@@ -175,9 +206,9 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
 
 test("a VM's form has its present values, and several VMs change at once", async () => {
   await button("Change vm1").click();
-  assert.deepEqual([await field("priority").inputValue(), await field("memory").inputValue()], ["medium", "64MiB"]);
+  assert.deepEqual([await field("Priority").inputValue(), await field("Memory").inputValue()], ["medium", "64MiB"]);
   assert.equal(await page.locator("dialog .refusal").count(), 0);
-  await field("priority").selectOption("high");
+  await field("Priority").selectOption("high");
   await shows("dialog .preview", "priority=high");
   await inspect("vm-settings");
   await confirm("Change");
@@ -186,7 +217,7 @@ test("a VM's form has its present values, and several VMs change at once", async
   await page.getByLabel("Select vm6").check();
   await inspect("selected");
   await button("Change 2 VMs").click();
-  await field("priority").selectOption("low");
+  await field("Priority").selectOption("low");
   await confirm("Change");
   assert.equal((await drover("vm", "list")).map((vm) => vm.priority).join(" "), "High Medium Medium Medium Low Low");
 });
@@ -217,11 +248,21 @@ test("the history lists a week's events, and its export has no formula", async (
   await shows(".axis", "7 days ago");
   await shows("tbody", "is disarmed");
   await inspect("history");
+  await page.getByLabel("Search events").fill("DISARMED onerror");
+  await eventually(async () => assert.equal(await page.locator("tbody tr").count(), 1));
   const text = await saved("Export as CSV");
   assert.match(text, /^\ufeff"Time","Level",/);
   assert.ok(text.includes(MARKUP.replaceAll('"', '""')));
   const formula = await page.evaluate(async () => (await import("./save.js")).csv([["=1+1", "@a"]]));
   assert.equal(formula, `\ufeff"'=1+1","'@a"\r\n`);
+});
+
+test("the uptime has the planned outage, also as a file", async () => {
+  await open("Uptime");
+  await shows("[aria-labelledby=outages] tbody", /vm1.*planned.*it was stopped/s);
+  await inspect("uptime");
+  assert.match(await saved("Export outages"), /"vm1","[^"]+","\d+","planned","stopped"/);
+  assert.match(await saved("Export months"), /"vm3","\d{4}-\d\d","100"/);
 });
 
 test("a maintenance run is shown, paused and cancelled", async () => {
@@ -230,12 +271,35 @@ test("a maintenance run is shown, paused and cancelled", async () => {
   await open("Operations");
   await button("Pause the maintenance run").click();
   await confirm("Pause");
-  await shows("[aria-labelledby=maintenance]", "stops once the current host is back");
+  await shows("#night", "stops once the current host is back");
   await inspect("maintenance");
   await button("Cancel the maintenance run").click();
   await shows("dialog .preview", "end the run without node2, node3");
   await confirm("Cancel");
   assert.deepEqual((await drover("maintenance", "status")).pending, []);
+});
+
+test("a night is begun on the page, and goes on without it", async () => {
+  await button("Start a maintenance run").click();
+  await shows("dialog .refusal", "no update command is configured on node2");
+  await page.keyboard.press("Escape");
+  await allowUpdates(CLUSTER, "node2");
+  await button("Start a maintenance run").click();
+  await field("Add to Hosts, in this order").selectOption("node2");
+  await shows("dialog .preview", "updates node2");
+  await inspect("night");
+  await confirm("Start");
+  const address = page.url();
+  await page.goto("about:blank");
+  await eventually(async () => assert.deepEqual((await drover("maintenance", "status")).done, ["node2"]));
+  await page.goto(address);
+  await shows("#night", "1 host updated");
+  await button("Set the window").click();
+  await field("How often").selectOption("2nd");
+  await confirm("Set");
+  await shows("[aria-labelledby=maintenance]", /The next window opens .*2nd sat 02:00-06:00/s);
+  await inspect("morning");
+  await drover("config", "set", "maintenance.window=");
 });
 
 test("it goes on with another agent when its own dies", async () => {
@@ -248,8 +312,9 @@ test("it goes on with another agent when its own dies", async () => {
   process.kill(agents.find((agent) => agent.node === "node3").pid, "SIGKILL");
 
   await shows(".contact", /Live from node[12]/);
-  await shows("#problems", "node3");
+  await shows("#problems b", "node3 is");
   await eventually(assertShowsStatus);
+  assert.equal(await page.locator("#problems li").count(), 1);
   await inspect("trouble");
 });
 

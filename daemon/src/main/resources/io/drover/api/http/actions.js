@@ -1,7 +1,7 @@
 // One button for each thing that the page can do. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
 import { counted } from "./format.js";
-import { namesIn, ofSetting } from "./fields.js";
+import { listed, namesIn, ofSetting } from "./fields.js";
 import { live } from "./live.js";
 import { ask } from "./dialog.js";
 
@@ -11,11 +11,16 @@ const ROLES = ["viewer", "operator", "administrator", "agent"];
 export const may = (role) => ROLES.indexOf(live.snapshot.role) >= ROLES.indexOf(role);
 
 const button = (role, action) =>
-  may(role) ? html`<button aria-label="${action.verb} ${action.object}" @click=${() => ask(action)}>${action.verb}</button>` : nothing;
+  may(role)
+    ? html`<button aria-label=${action.name ?? `${action.verb} ${action.object}`} title=${action.about ?? nothing} @click=${() => ask(action)}>${action.text ?? action.verb}</button>`
+    : nothing;
 
-/** `request` turns the form's values into the request, or into nothing while they are not complete. */
-const one = (role, verb, object, method, request, fields = [], hint = undefined) =>
-  button(role, { verb, object, method, fields, hint, requests: (form) => [{ request: request(form) }].filter((each) => each.request) });
+/**
+ * `request` turns the form's values into the request, or into nothing while they are not complete. `more` may have the
+ * dialog's `hint` and `about`, and the button's own `text` and `name`.
+ */
+const one = (role, verb, object, method, request, fields = [], more = {}) =>
+  button(role, { verb, object, method, fields, ...more, requests: (form) => [{ request: request(form) }].filter((each) => each.request) });
 
 /** The same request for each of several VMs, which `request` gets after the form's values. */
 const forEach = (role, verb, vms, method, request, fields = [], hint = undefined) =>
@@ -32,7 +37,7 @@ const operate = one.bind(null, "operator");
 const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
-export function drain(node) {
+export function drain(node, text) {
   // Defaults are left out, because older agents refuse fields that they do not know.
   const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
     node,
@@ -42,18 +47,25 @@ export function drain(node) {
     ...(deadline && { deadline: Number(deadline) }),
     ...(immovable && { immovable }),
   });
-  return operate("Drain", node, "DrainNode", request, [
-    { name: "target", label: "To", placeholder: "the best hosts" },
-    { name: "deadline", label: "Deadline", choices: choices({ 600: "10 minutes", 3600: "1 hour", 14400: "4 hours", "": "None" }) },
-    {
-      name: "immovable",
-      label: "VMs that cannot leave",
-      choices: choices({ "": "Fail the drain", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
-      hint: "saved or shut down, they run again when the host is resumed",
-    },
-    { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
-    { name: "leaveOthers", label: "Leave VMs that are only watched or not clustered", type: "checkbox" },
-  ]);
+  return operate(
+    "Drain",
+    node,
+    "DrainNode",
+    request,
+    [
+      { name: "target", label: "To", placeholder: "the best hosts" },
+      { name: "deadline", label: "Deadline", choices: choices({ 600: "10 minutes", 3600: "1 hour", 14400: "4 hours", "": "None" }) },
+      {
+        name: "immovable",
+        label: "VMs that cannot leave",
+        choices: choices({ "": "Fail the drain", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
+        hint: "saved or shut down, they run again when the host is resumed",
+      },
+      { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
+      { name: "leaveOthers", label: "Leave VMs that are only watched or not clustered", type: "checkbox" },
+    ],
+    { text, name: text && `${text}: ${node}`, about: "Moves all its VMs away, and keeps it out of service until it is resumed." },
+  );
 }
 
 export const resume = (node) =>
@@ -65,25 +77,105 @@ export const resume = (node) =>
     },
   ]);
 
-export const evacuate = (node) => operate("Evacuate", node, "EvacuateNode", () => ({ node }));
+export const evacuate = (node) =>
+  operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
+    about: "Moves away as many VMs as the others can take. The host stays in service.",
+  });
 
 export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
 
 export const clearQuarantine = (node) => operate("Release", node + " from quarantine", "ClearQuarantine", () => ({ node }));
 
-export const clearFaults = (node) => operate("Clear", "the faults of " + node, "ClearFaults", () => ({ node }));
+export const clearFaults = (node) =>
+  operate("Clear", "the faults of " + node, "ClearFaults", () => ({ node }), [], {
+    text: "Clear its faults",
+    name: `Clear its faults: ${node}`,
+    about: "Do this after the repair. The host then takes VMs again.",
+  });
 
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
+
+const moment = (text) => (text ? new Date(text) : undefined);
+
+/** Takes the cluster's settings by name, which have the defaults. */
+export const startMaintenance = (settings) =>
+  operate(
+    "Start",
+    "a maintenance run",
+    "StartMaintenance",
+    ({ at, until, nodes, immovable, leaveOthers, maxFailures, limit }) => ({
+      at: moment(at),
+      until: moment(until),
+      nodes: namesIn(nodes),
+      immovable,
+      leaveOthers,
+      maxFailures: Number(maxFailures),
+      limit: limit ? Number(limit) : undefined,
+    }),
+    [
+      { name: "at", label: "Begin at", type: "datetime-local", hint: "if empty, now" },
+      { name: "until", label: "Begin no host after", type: "datetime-local" },
+      { name: "nodes", label: "Hosts, in this order", listOf: "nodes", placeholder: "all" },
+      {
+        name: "immovable",
+        label: "VMs that cannot leave",
+        choices: choices({ Fail: "Fail their host", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
+        value: { run: "Run", save: "Save", "shut-down": "ShutDown" }[settings["maintenance.immovable"]],
+      },
+      { name: "maxFailures", label: "Hosts that may fail", type: "number", value: "0" },
+      {
+        name: "limit",
+        label: "Time limit for each step",
+        choices: [["", settings["maintenance.limit"]], ...choices({ 1800: "30m", 3600: "1h", 21600: "6h" })],
+      },
+      {
+        name: "leaveOthers",
+        label: "Reboot under VMs that are only watched or not clustered",
+        type: "checkbox",
+        value: settings["maintenance.leaveOthers"] === "true",
+      },
+    ],
+    { about: "The cluster leads the run, so this page may then be closed." },
+  );
+
+export function setWindow() {
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  const request = ({ week, day, from, until }) => ({
+    values: { "maintenance.window": week === "never" ? "" : `${week} ${day} ${from}-${until} ${timeZone}`.trim() },
+  });
+  const weeks = ["1st", "2nd", "3rd", "4th", "last"].map((week) => [week, `On the ${week} such day of the month`]);
+  const days = ["Saturday", "Sunday", "Monday", "Tuesday", "Wednesday", "Thursday", "Friday"].map((day) => [
+    day.slice(0, 3).toLowerCase(),
+    day,
+  ]);
+  const fields = [
+    { name: "day", label: "Day", choices: days },
+    { name: "week", label: "How often", choices: [["", "Every week"], ...weeks, ["never", "Never"]] },
+    { name: "from", label: "Begin at", type: "time", value: "02:00" },
+    { name: "until", label: "Begin no host after", type: "time", value: "06:00", hint: "in the time zone " + timeZone },
+  ];
+  return administer("Set", "the window", "SetConfig", request, fields, { text: "Set the window" });
+}
+
+export const resumeMaintenance = () => operate("Resume", "the maintenance run", "ResumeMaintenance", () => ({}));
 
 export const pauseMaintenance = () => operate("Pause", "the maintenance run", "PauseMaintenance", () => ({}));
 
 export const cancelMaintenance = () => operate("Cancel", "the maintenance run", "CancelMaintenance", () => ({}));
 
 export const migrate = (vms, targets) =>
-  forEach("operator", "Migrate", vms, "MigrateVm", ({ target, kind }, vm) => ({ vm: vm.name, target, kind }), [
-    { name: "target", label: "To", choices: [["", "The best host"], ...targets.map((node) => [node, node])] },
-    { name: "kind", label: "How", choices: choices({ Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" }) },
-  ]);
+  forEach(
+    "operator",
+    "Migrate",
+    vms,
+    "MigrateVm",
+    ({ target, kind, folder }, vm) => ({ vm: vm.name, target, kind, ...(folder && { storage: { folder } }) }),
+    [
+      { name: "target", label: "To", choices: [["", "The best host"], ...targets.map((node) => [node, node])] },
+      { name: "kind", label: "How", choices: choices({ Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" }) },
+      { name: "folder", label: "Move its files to", placeholder: "they stay", hint: "a folder; with the best host, only the files move" },
+    ],
+  );
 
 export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form, vm) => ({ vm: vm.name }));
 
@@ -98,13 +190,18 @@ export const addVms = (found) =>
     "Add",
     found,
     "AddVm",
-    ({ care }, { name, node, hypervisorId }) => ({ node, spec: { name, hypervisorId, ...(care && { care }) } }),
+    ({ care, takeOver }, { name, node, hypervisorId, role }) => ({
+      node,
+      ...(takeOver && role && { takeOver }),
+      spec: { name, hypervisorId, ...(care && { care }) },
+    }),
     [
       {
         name: "care",
         label: "Care",
         choices: choices({ "": "As much as it can have", Moved: "Moved, but not restarted", Watched: "Only watched" }),
       },
+      ...(found.some((vm) => vm.role) ? [{ name: "takeOver", label: "Take roles over from the Windows cluster", type: "checkbox" }] : []),
     ],
   );
 
@@ -128,14 +225,20 @@ export const addStartOrder = () =>
     object: "a start order",
     method: "SetVm",
     fields: [{ name: "vms", label: "VMs", listOf: "VMs" }, EARLIER],
-    requests: ({ vms, startAfter }) =>
-      (startAfter ? namesIn(vms) : []).map((vm) => ({ subject: vm, request: { vm, values: { startAfter } } })),
+    about: "What a VM already starts after is kept.",
+    requests: (form, offered) =>
+      (form.startAfter ? namesIn(form.vms) : []).map((vm) => {
+        const startAfter = listed([...(offered.startAfter?.get(vm.toLowerCase()) ?? []), ...namesIn(form.startAfter)]);
+        return { subject: vm, request: { vm, values: { startAfter } } };
+      }),
   });
 
 export function setStartOrder({ name, spec }) {
-  const value = spec.startAfter.join(", ");
+  const value = listed(spec.startAfter);
   const request = ({ startAfter }) => startAfter !== value && { vm: name, values: { startAfter } };
-  return administer("Change", "the start order of " + name, "SetVm", request, [{ ...EARLIER, value }], "Change the list, or empty it.");
+  return administer("Change", "the start order of " + name, "SetVm", request, [{ ...EARLIER, value }], {
+    hint: "Change the list, or empty it.",
+  });
 }
 
 export const arm = () => administer("Arm", "the cluster", "Arm", () => ({}));
@@ -159,7 +262,7 @@ export const addRule = () =>
       { name: "scope", label: "By", choices: choices({ "": "Host", Rack: "Rack", Site: "Site" }) },
       { name: "enforced", label: "Enforce it: move VMs, and keep them waiting", type: "checkbox" },
     ],
-    "Give it a name and at least two VMs.",
+    { hint: "Give it a name and at least two VMs." },
   );
 
 export const removeRule = (name) => administer("Remove", "rule " + name, "RemoveRule", () => ({ name }));
@@ -176,7 +279,7 @@ export const setRack = (rack) =>
       { name: "nodes", label: "Hosts", listOf: "nodes", value: rack?.nodes.join(", ") },
       { name: "site", label: "Site", value: rack?.site, hint: "without one, the rack is a site of its own" },
     ],
-    "Give it a name and at least one host.",
+    { hint: "Give it a name and at least one host." },
   );
 
 export const removeRack = (name) => administer("Remove", "rack " + name, "RemoveRack", () => ({ name }));
@@ -185,5 +288,7 @@ export function setConfig(setting) {
   const { name, value, defaultValue } = setting;
   const field = { ...ofSetting(setting, value), name: "value", label: "New value", placeholder: defaultValue };
   const request = (form) => form.value !== value && { values: { [name]: form.value } };
-  return administer("Change", name, "SetConfig", request, [field], `Change the value. The default is ${defaultValue}.`);
+  return administer("Change", `“${setting.label || name}”`, "SetConfig", request, [field], {
+    hint: `Change the value. The default is ${defaultValue || "none"}.`,
+  });
 }

@@ -1,6 +1,6 @@
 // Asks before a change. The button works only once a dry run of exactly this request has been shown.
 import { html, nothing, render } from "./lit-html.js";
-import { refusal, sentence, size, table, words } from "./format.js";
+import { advice, plain, refusal, sentence, size, table, words } from "./format.js";
 import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
@@ -11,16 +11,12 @@ const dialog = document.querySelector("dialog");
 
 function foreseen({ plan, report, notes = [], effects = [] }) {
   const obstacles = [
-    ...(plan?.blocked ?? []).map((each) => ({ what: `${each.vm} cannot move`, why: each.reason, remedy: each.remedy })),
-    ...(report?.objections ?? []).map((each) => ({
-      what: `${words(each.severity)} about ${each.vm}`,
-      why: each.text,
-      remedy: each.remedy,
-    })),
-  ];
+    ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
+    ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${each.text}`, each.remedy]),
+  ].map(([vm, why, remedy]) => [vm, plain(why), plain(advice(remedy))]);
   const moves = plan?.moves ?? [];
   return [
-    obstacles.map((each) => refusal({ ...each, remedies: each.remedy ? [each.remedy] : [] })),
+    obstacles.length ? html`<div class="refusal">${table("Obstacles", ["Cannot move", "Why", "To do"], obstacles)}</div>` : nothing,
     moves.length
       ? table(
           "Planned moves",
@@ -28,7 +24,7 @@ function foreseen({ plan, report, notes = [], effects = [] }) {
           moves.map((move) => [move.vm, words(move.kind), move.target, size(move.memory), move.reason]),
         )
       : nothing,
-    [...effects, ...notes].map((note) => html`<p>${note}</p>`),
+    [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
     moves.length + obstacles.length + (plan ? 0 : effects.length)
       ? nothing
       : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
@@ -63,9 +59,9 @@ function preview(changes) {
 
 /**
  * Opens the dialog for an action. `requests` turns the form's values into a list of {subject, request} for `method`.
- * It returns an empty one while the form is not complete, and `hint` then says what is missing.
+ * It returns an empty one while the form is not complete, and `hint` then says what is missing. `about` explains the verb.
  */
-export function ask({ verb, object, method, requests, fields, hint = "Fill in the form." }) {
+export function ask({ verb, object, method, requests, fields, about, hint = "Fill in the form." }) {
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};
@@ -94,7 +90,7 @@ export function ask({ verb, object, method, requests, fields, hint = "Fill in th
   function edited(event) {
     if (event?.target.name === "reason") return;
     // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
-    changes = requests(values()).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
+    changes = requests(values(), offered).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
     draw();
     clearTimeout(typing);
     const dryRun = async (change) => Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
@@ -119,6 +115,7 @@ export function ask({ verb, object, method, requests, fields, hint = "Fill in th
       html`
       <form @input=${edited} @submit=${submit}>
         <h2 id="dialog-title">${sentence(verb)} ${object}</h2>
+        ${about ? html`<p class="muted">${about}</p>` : nothing}
         <div class="fields ${fields.length > 6 ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">What would happen</h3>
@@ -139,6 +136,6 @@ export function ask({ verb, object, method, requests, fields, hint = "Fill in th
   edited();
   offers(fields).then((names) => {
     offered = names;
-    draw();
+    if (names.VMs) edited();
   });
 }

@@ -1,6 +1,6 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import { badge, counted, filter, pager, size, table, total, vmLink, whenLoaded, words } from "./format.js";
+import { badge, byName, counted, filter, pager, size, table, total, vmLink, whenLoaded, words } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
@@ -25,25 +25,32 @@ const canBeAdded = (vm) => actions.may("administrator") && !vm.clustered && vm.b
 const lines = (texts) =>
   texts.some(Boolean) ? html`<div class="lines">${texts.filter(Boolean).map((text) => html`<div>${text}</div>`)}</div>` : nothing;
 
+const parts = (vm) => [
+  vm.guestName,
+  ...vm.addresses,
+  ...vm.disks.map((disk) => disk.path),
+  ...vm.networks.map((name) => "switch " + name),
+  ...vm.devices,
+];
+
 const row = (vm) => [
   html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>${lines(otherNames(vm))}`,
   vm.node,
   badge(vm.state),
-  lines([vm.memory && size(vm.memory), vm.cpus && counted(vm.cpus, "processor")]),
-  lines([vm.guestName, ...vm.addresses]),
-  lines([...vm.disks.map((disk) => disk.path), ...vm.networks.map((name) => "switch " + name), ...vm.devices]),
+  html`<details><summary>${size(vm.memory)}, ${counted(vm.cpus, "processor")}</summary>${lines(parts(vm))}</details>`,
   MANAGERS[vm.manager],
-  lines([words(vm.bestCare ?? "None"), vm.obstacle]),
+  [words(vm.bestCare ?? "None"), vm.obstacle].filter(Boolean).join(": "),
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
 function list({ vms, silentNodes }, place) {
-  const wanted = (place.filter ?? "").toLowerCase().split(/\s+/);
+  const wanted = (place.filter ?? "").toLowerCase().split(/[\s*]+/);
   const matching = vms.filter((vm) => {
     const names = [vm.name, ...otherNames(vm), vm.node, vm.guestName];
     const text = [...names, ...vm.addresses, MANAGERS[vm.manager], vm.obstacle].join(" ").toLowerCase();
     return wanted.every((word) => text.includes(word));
   });
+  matching.sort((one, other) => one.clustered - other.clustered || byName(one.name, other.name));
   const pages = Math.ceil(matching.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
   return html`
@@ -53,7 +60,7 @@ function list({ vms, silentNodes }, place) {
       ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
       ${table(
         "VMs on the hosts",
-        ["VM", "Host", "State", "Size", "Guest", "Disks and devices", "Managed by", "Best care", "Action"],
+        ["VM", "Host", "State", "Size and parts", "Managed by", "Best care", "Action"],
         matching.slice(page * ROWS, (page + 1) * ROWS).map(row),
       )}
     </div>
@@ -62,4 +69,4 @@ function list({ vms, silentNodes }, place) {
 
 /** Asks again at once when a VM was added or removed. */
 export const discover = (snapshot, place) =>
-  whenLoaded(load("DiscoverVms", {}, total(snapshot.vms), RELOAD_MILLIS), (found) => list(found, place));
+  whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, place));

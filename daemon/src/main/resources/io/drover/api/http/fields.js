@@ -1,6 +1,6 @@
 // The fields of a dialog's form.
 import { html, nothing } from "./lit-html.js";
-import { sentence } from "./format.js";
+import { byName, plain, sentence } from "./format.js";
 import { call } from "./live.js";
 
 /** The cluster's limit for a text. */
@@ -9,22 +9,27 @@ const TEXT_MAX = 2000;
 /** A list offers this many names, and takes any other that is typed. */
 const OFFERED_MAX = 2000;
 
+/** A name that has a comma stands in quotation marks, which no name has. */
 export const namesIn = (text) =>
-  text
-    .split(",")
-    .map((name) => name.trim())
-    .filter(Boolean);
+  [...text.matchAll(/ *"([^"]*)" *|[^,]+/g)].map(([whole, quoted]) => (quoted ?? whole).trim()).filter(Boolean);
 
-/** Resolves to the names that the lists among these fields offer, by kind. */
+export const listed = (names) => [...new Set(names)].map((name) => (name.includes(",") ? `"${name}"` : name)).join(", ");
+
+/** Resolves to the names that the lists among these fields offer, by kind, and to each VM's start order. */
 export async function offers(fields) {
   if (!fields.some((each) => each.listOf)) return {};
-  const { answer } = await call("GetStatus", { pageSize: OFFERED_MAX });
-  return { nodes: answer?.nodes.map((node) => node.name), VMs: answer?.vms.map((vm) => vm.name) };
+  const { answer = { nodes: [], vms: [] } } = await call("GetStatus", { pageSize: OFFERED_MAX });
+  const names = (items) => items.map((item) => item.name).sort(byName);
+  return {
+    nodes: names(answer.nodes.filter((node) => !node.witness)),
+    VMs: names(answer.vms),
+    startAfter: new Map(answer.vms.map((vm) => [vm.name.toLowerCase(), vm.spec.startAfter])),
+  };
 }
 
 function addToList({ target }) {
   const input = target.parentElement.querySelector("input");
-  input.value = [...new Set([...namesIn(input.value), target.value])].join(", ");
+  input.value = listed([...namesIn(input.value), target.value]);
   target.value = "";
 }
 
@@ -35,7 +40,7 @@ function control({ name, label, type = "text", choices, listOf, value = "", hint
     const options = choices.map(([key, text]) => html`<option value=${key} ?selected=${key === value}>${text}</option>`);
     return html`<select id=${id} name=${name} aria-describedby=${described}>${options}</select>`;
   }
-  const input = html`<input id=${id} name=${name} type=${type} value=${value} placeholder=${placeholder ?? nothing}
+  const input = html`<input id=${id} name=${name} type=${type} value=${type === "checkbox" ? nothing : value} ?checked=${value === true} placeholder=${placeholder ?? nothing}
     maxlength=${listOf ? nothing : TEXT_MAX} autocomplete="off" aria-describedby=${described}>`;
   if (!listOf) return input;
   return html`<div class="list">${input}
@@ -52,14 +57,22 @@ export const field = (each, offered) => html`
     ${each.hint ? html`<small id="field-${each.name}-hint">${sentence(each.hint)}</small>` : nothing}
   </div>`;
 
+/** Words one of a setting's choices. */
+export const choiceText = (word) => ({ true: "Yes", false: "No" })[word] ?? sentence(word.replaceAll("-", " "));
+
+/** Returns what a setting means. A form shows the choices and lists by itself. */
+export const meaningOf = ({ meaning, choices, listOf }) =>
+  sentence(plain(choices.length || listOf ? meaning.replace(/;[^;]*$/, "") : meaning));
+
 /** Returns the field for a setting as the cluster describes it. Without a value, it is left as it is. */
-export function ofSetting({ name, meaning, choices, listOf }, value) {
+export function ofSetting(setting, value) {
+  const { name, label, choices, listOf } = setting;
   const isOpen = value === undefined;
-  const pairs = choices.map((word) => [word, word]);
+  const pairs = choices.map((word) => [word, choiceText(word)]);
   return {
     name,
-    label: name,
-    hint: choices.length || listOf ? meaning.replace(/;[^;]*$/, "") : meaning,
+    label: label || name,
+    hint: meaningOf(setting),
     value: value ?? "",
     placeholder: isOpen ? "as it is" : undefined,
     listOf,

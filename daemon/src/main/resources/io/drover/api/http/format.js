@@ -15,6 +15,9 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
+/** The cluster's sentences say "node", as its commands do. People read "host". */
+export const plain = (text = "") => text.replace(/(?<!drover |[-\w])node(s?)(?=[ ,;:']|$)/g, "host$1");
+
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
 export const counted = (count, noun) => `${count.toLocaleString("en")} ${noun}${count === 1 ? "" : "s"}`;
@@ -26,8 +29,20 @@ export function size(bytes) {
   return `${Number((bytes / 2 ** unit).toFixed(1))} ${{ 20: "MiB", 30: "GiB", 40: "TiB" }[unit]}`;
 }
 
-export const duration = (seconds) =>
-  seconds === undefined ? "" : seconds < 1 ? `${Math.round(seconds * 1000)} ms` : `${seconds.toFixed(1)} s`;
+export function duration(seconds) {
+  if (seconds === undefined) return "";
+  if (seconds < 1) return `${Math.round(seconds * 1000)} ms`;
+  if (seconds < 120) return `${seconds.toFixed(1)} s`;
+  if (seconds < 7200) return `${Math.round(seconds / 60)} min`;
+  return seconds < 172800 ? `${(seconds / 3600).toFixed(1)} h` : `${(seconds / 86400).toFixed(1)} days`;
+}
+
+/** The order in which people look for names: web2 before web10, and Ärzte beside Archiv. */
+export const byName = new Intl.Collator(undefined, { numeric: true }).compare;
+
+/** Names the first of `count` things. */
+export const some = (names, count = names.length, most = 3) =>
+  names.slice(0, most).join(", ") + (count > most ? ` and ${(count - most).toLocaleString("en")} more` : "");
 
 const CLOCK = new Intl.DateTimeFormat(undefined, {
   month: "short",
@@ -46,6 +61,17 @@ export function address({ view, ...query }) {
 }
 
 export const vmLink = (name) => html`<a href=${address({ view: "vm", name })}>${name}</a>`;
+
+export const hostLink = (name) => (name ? html`<a href=${address({ view: "host", name })}>${name}</a>` : nothing);
+
+/** Draws the entries of an object that have a value. */
+export const facts = (entries) =>
+  html`<dl class="card">${Object.entries(entries).map(([name, value]) => (value || value === 0 ? html`<dt>${name}</dt><dd>${value}</dd>` : nothing))}</dl>`;
+
+export const select = (label, options, chosen, go) => html`
+  <select aria-label=${label} @change=${(event) => location.replace(address(go(event.target.value)))}>
+    ${options.map(([value, text]) => html`<option value=${value} ?selected=${value === String(chosen)}>${text}</option>`)}
+  </select>`;
 
 /** Draws a table. Each row is a list of cells. On a narrow screen, each row becomes a list with the heads as its labels. */
 export const table = (label, heads, rows) => html`
@@ -66,13 +92,16 @@ export const section = (id, heading, buttons, content) => html`
 /** Sets the command at the end of an advice apart. */
 export function withCommand(text) {
   const at = text.lastIndexOf(": drover ");
-  return at < 0 ? text : html`${text.slice(0, at)}: <code>${text.slice(at + 2)}</code>`;
+  return at < 0 ? plain(text) : html`${plain(text.slice(0, at))}: <code>${text.slice(at + 2)}</code>`;
 }
+
+/** A remedy that is only a command shows something, which the page does too. */
+export const advice = (remedy) => (remedy.startsWith("drover ") ? "" : remedy);
 
 export const refusal = (problem) => html`
   <div class="refusal">
-    <p><strong>${sentence(problem.what)}:</strong> ${problem.why}</p>
-    ${problem.remedies.map((remedy) => html`<p>${withCommand("To do: " + remedy)}</p>`)}
+    <p><strong>${sentence(plain(problem.what))}:</strong> ${plain(problem.why)}</p>
+    ${problem.remedies.filter(advice).map((remedy) => html`<p>${withCommand("To do: " + remedy)}</p>`)}
   </div>`;
 
 /** Draws the result of a query once it is there. */

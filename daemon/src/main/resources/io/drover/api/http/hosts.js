@@ -1,6 +1,6 @@
 // Hosts as cards with their VMs in them, beside the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, mood, pager, sentence, size, table, words } from "./format.js";
+import { address, badge, counted, filter, hostLink, mood, pager, size, table, words } from "./format.js";
 import { recent } from "./operations.js";
 import * as actions from "./actions.js";
 
@@ -8,11 +8,11 @@ function chip(vm, isArriving) {
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
-      ? size(vm.memory)
+      ? ({ Watched: "only watched", Moved: "not protected" }[vm.care] ?? size(vm.memory))
       : words(vm.state);
   return html`
     <li class="vm ${mood(vm.state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
-      <a href=${address({ view: "vm", name: vm.name })}><b>${vm.name}</b> <small>${note}</small></a>
+      <a href=${address({ view: "vm", name: vm.name })} title=${vm.name}><b>${vm.name}</b> <small>${note}</small></a>
       ${vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Move of ${vm.name}"></progress>` : nothing}
     </li>`;
 }
@@ -27,7 +27,7 @@ function guests(snapshot, node) {
     : html`
     <ul class="vms">
       ${own.map((vm) => chip(vm, false))} ${arriving.map((vm) => chip(vm, true))}
-      ${more > 0 ? html`<li class="more"><a href=${address({ view: "vms", filter: node, sort: "node" })}>${more} more</a></li>` : nothing}
+      ${more > 0 ? html`<li class="more"><a href=${address(node ? { view: "host", name: node } : { view: "vms", sort: "node" })}>${more} more</a></li>` : nothing}
     </ul>`;
 }
 
@@ -41,7 +41,7 @@ const windows = ({ name, nodes, volumes, roles }) => html`
     <h2>Windows cluster ${name}</h2>
     ${table(
       "Nodes and volumes of " + name,
-      ["Node or volume", "State", "Roles"],
+      ["Host or volume", "State", "Roles"],
       [
         ...nodes.map((node) => [node.name, node.state, roles.filter((role) => role.owner === node.name).length]),
         ...volumes.map((volume) => [volume.name, volume.state, ""]),
@@ -54,17 +54,36 @@ const gauge = (label, share, text) => html`
     <progress class=${share > 0.9 ? "warn" : ""} value=${share} aria-label=${label}></progress>
   </div>`;
 
+/** Returns a host's states, the worst first, each with its mood. */
+export function states({ state, health, faults, drainStatus }) {
+  const all = [
+    faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), mood(health)],
+    drainStatus === "Failed" && ["drain failed", "warn"],
+    [state, mood(state)],
+  ].filter(Boolean);
+  const rank = ([, kind]) => ["bad", "warn", "busy", "idle", "good"].indexOf(kind);
+  return all.sort((one, other) => rank(one) - rank(other));
+}
+
+export const roles = ({ coordinator }, node) =>
+  [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && "voter"].filter(Boolean).join(", ");
+
+export const hostButtons = (node, hasVms) => [
+  node.state === "Paused" ? actions.resume(node.name) : nothing,
+  node.state === "Up" ? actions.drain(node.name) : nothing,
+  node.state === "Up" && hasVms ? actions.evacuate(node.name) : nothing,
+];
+
 function card(snapshot, node) {
   const used = node.memoryTotal - node.memoryAvailable;
   const isReporting = ["Up", "Paused", "Quarantined"].includes(node.state) && node.memoryTotal > 0;
-  const roles = [node.name === snapshot.status.coordinator && "coordinator", node.witness ? "witness" : node.voter && "voter"];
+  const all = states(node);
   return html`
-    <article class="card host ${mood(node.state)}" data-node=${node.name} aria-label=${node.name}>
+    <article class="card host ${all[0][1]}" data-node=${node.name} data-state=${node.state} aria-label=${node.name}>
       <div class="title">
-        <h3>${node.name}</h3> <span class="muted">${roles.filter(Boolean).join(", ")}</span> ${badge(node.state)}
+        <h3>${hostLink(node.name)}</h3> <span class="muted">${roles(snapshot.status, node)}</span>
+        <span class="badges">${all.filter(([word], at) => at === 0 || word !== "Up").map((each) => badge(...each))}</span>
       </div>
-      ${node.message ? html`<p>${node.message.startsWith("is ") ? `It ${node.message}` : sentence(node.message)}</p>` : nothing}
-      ${isReporting && node.drain?.possible === false ? html`<p class="muted">It could not be drained: ${node.drain.why}</p>` : nothing}
       ${node.state === "Paused" && node.actor ? html`<p class="muted">Paused by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
       ${
         isReporting
@@ -79,11 +98,7 @@ function card(snapshot, node) {
           ? nothing
           : html`
         ${guests(snapshot, node.name)} ${unclustered(node)}
-        <div class="buttons">
-          ${node.state === "Paused" ? actions.resume(node.name) : nothing}
-          ${node.state === "Up" || node.drainStatus === "Failed" ? actions.drain(node.name) : nothing}
-          ${node.state === "Up" && snapshot.hosted[node.name] ? actions.evacuate(node.name) : nothing}
-        </div>`
+        <div class="buttons">${hostButtons(node, snapshot.hosted[node.name])}</div>`
       }
     </article>`;
 }
@@ -91,9 +106,9 @@ function card(snapshot, node) {
 const votes = (quorum) => html`
   <section class="card" aria-labelledby="votes">
     <h2 id="votes">Votes</h2>
-    <p>${sentence(quorum.text)}.</p>
+    <p>${quorum.alive} of ${quorum.voters.length} voters answer; ${quorum.spare > 0 ? quorum.spare + " more may fail" : quorum.majority + " are needed"}.</p>
     <ul class="voters">
-      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "answers" : voter.why, voter.alive ? "good" : "bad")}</li>`)}
+      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "answers" : "silent", voter.alive ? "good" : "bad")}</li>`)}
     </ul>
     ${quorum.change ? html`<p class="muted">Next: ${quorum.change}</p>` : nothing}
   </section>`;
@@ -107,7 +122,7 @@ export function hosts(snapshot, place) {
         <div class="title"><h2 id="hosts">${counted(snapshot.matching, "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
         <div class="cards">
           ${nodes.map((node) => card(snapshot, node))}
-          ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>On no host</h3>${guests(snapshot, "")}</article>` : nothing}
+          ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>Not running</h3>${guests(snapshot, "")}</article>` : nothing}
         </div>
         ${pager(snapshot, place)}
       </section>

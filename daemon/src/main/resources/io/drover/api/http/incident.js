@@ -1,13 +1,13 @@
-// A failure as one story: its first sign, the proof, each VM's outage, and the events.
+// The list of failures, and one of them as a story: its first sign, the proof, each VM's outage, and the events.
 import { html, nothing } from "./lit-html.js";
-import { duration, sentence, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, duration, plain, section, sentence, table, time, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 import { eventTable } from "./timeline.js";
 
 const OUTAGES_MAX = 200;
 const MINUTE_MILLIS = 60_000;
 
-const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${event.subject}: ${event.text}</dd>`;
+const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${event.subject}: ${plain(event.text)}</dd>`;
 
 const outageTable = (outages) =>
   table(
@@ -18,7 +18,7 @@ const outageTable = (outages) =>
       .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "not back", target]),
   );
 
-const story = ({ summary, firstSign, proofs, outages, events }, silentNodes) => html`
+const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, others) => html`
   <div class="side">
     <section class="card" aria-labelledby="summary">
       <h3 id="summary">${sentence(summary)}</h3>
@@ -28,13 +28,31 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes) => 
       </dl>
       ${outages.length ? outageTable(outages) : nothing}
     </section>
+    ${others}
     <div class="card">${eventTable(events)}</div>
   </div>`;
 
 const around = (at) => ({ since: new Date(Date.parse(at) - MINUTE_MILLIS), until: new Date(Date.parse(at) + MINUTE_MILLIS) });
 
-export const incident = (snapshot, { at }) => html`
-  <div class="title"><h2>${Date.parse(at) ? html`The incident of ${time(at)}` : "The last incident"}</h2></div>
-  ${whenLoaded(load("GetIncident", Date.parse(at) ? around(at) : {}), (answer) =>
-    answer.incident ? story(answer.incident, answer.silentNodes) : html`<p class="card muted">The events show no failure.</p>`,
-  )}`;
+const list = (past) =>
+  section(
+    "past",
+    "All incidents",
+    nothing,
+    table(
+      "List of incidents",
+      ["Time", "What happened"],
+      past.map(({ at, summary }) => [html`<a href=${address({ view: "incident", at })}>${time(at)}</a>`, plain(summary)]),
+    ),
+  );
+
+export function incident(snapshot, { at }) {
+  const all = load("GetIncident");
+  return html`
+    <div class="title"><h2>${Date.parse(at) ? html`The incident of ${time(at)}` : "The last incident"}</h2></div>
+    ${whenLoaded(Date.parse(at) ? load("GetIncident", around(at), { slot: "one" }) : all, (answer) =>
+      answer.incident
+        ? story(answer.incident, answer.silentNodes, all.answer?.past.length > 1 ? list(all.answer.past) : nothing)
+        : html`<p class="card muted">The events show no failure.</p>`,
+    )}`;
+}

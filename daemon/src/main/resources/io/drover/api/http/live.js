@@ -91,10 +91,13 @@ export async function call(method, request, key) {
   }
 }
 
-/** Returns the last result of a query, and repeats the query in the background if that is old. */
-export function load(method, request = {}, key = JSON.stringify(request), reloadMillis = RELOAD_MILLIS) {
-  if (loaded.get(method)?.key !== key) loaded.set(method, { key, result: {}, at: -Infinity });
-  const entry = loaded.get(method);
+/**
+ * Returns the last result of a query, and repeats the query in the background if that is old. A view that asks a method
+ * twice gives each query a `slot`.
+ */
+export function load(method, request = {}, { key = JSON.stringify(request), reloadMillis = RELOAD_MILLIS, slot = "" } = {}) {
+  if (loaded.get(method + slot)?.key !== key) loaded.set(method + slot, { key, result: {}, at: -Infinity });
+  const entry = loaded.get(method + slot);
   if (performance.now() - entry.at > reloadMillis) {
     entry.at = Infinity;
     call(method, request).then((result) => {

@@ -1,32 +1,58 @@
-// The current or last maintenance run.
+// The current or last maintenance run, and the window in which the cluster begins the next.
 import { html, nothing } from "./lit-html.js";
-import { badge, section, table } from "./format.js";
+import { badge, counted, hostLink, plain, section, table, time } from "./format.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
-function state({ runner, paused }) {
-  if (!runner) return html`<p>The run has stopped. To go on: <code>drover maintenance resume --command COMMAND</code></p>`;
-  return html`<p>${runner} does the work${paused ? ", and stops once the current host is back" : ""}.</p>`;
+const DAY_MILLIS = 24 * 60 * 60 * 1000;
+const STAGES = { Waiting: "waits for", Draining: "drains", Working: "updates", Returning: "waits for the return of" };
+
+/** Says how the run stands, worded to follow "Maintenance"; nothing if it has been over for a day. */
+export function progress({ at, settings: { maintenance: run, maintenanceLead: lead } }) {
+  if (!run) return "";
+  const { pending, done, failed, runner, paused, stage, changedAt } = run;
+  if (pending.length === 0) {
+    const isNews = done.length + failed.length > 0 && Date.parse(at) - Date.parse(changedAt) < DAY_MILLIS;
+    return (
+      isNews && html`ended on ${time(changedAt)}: ${counted(done.length, "host")} updated${failed.length ? `, ${failed.length} not` : ""}.`
+    );
+  }
+  if (!runner) return `${paused ? "is paused" : "has stopped"} before ${pending[0]}.`;
+  if (Date.parse(lead?.order?.at) > Date.parse(at)) return html`begins on ${time(lead.order.at)}.`;
+  const counts = `${done.length} of ${done.length + failed.length + pending.length} done`;
+  return `${STAGES[stage]} ${pending[0]} (${counts})${paused ? ", and stops once the current host is back" : ""}.`;
 }
 
-const hosts = ({ done, failed, pending, stage }) =>
+const hosts = ({ done, failed, pending, stage }, note) =>
   table(
     "Hosts of the maintenance run",
     ["Host", "State", "Note"],
     [
-      ...done.map((node) => [node, badge("Done"), ""]),
-      ...failed.map(({ key, value }) => [key, badge("Failed"), value]),
-      ...pending.map((node, at) => [node, at === 0 && stage !== "Waiting" ? badge(stage, "busy") : badge("Waiting"), ""]),
+      ...done.map((node) => [hostLink(node), badge("Done"), ""]),
+      ...failed.map(({ key, value }) => [hostLink(key), badge("Failed"), plain(value)]),
+      ...pending.map((node, at) => [
+        hostLink(node),
+        at === 0 && stage !== "Waiting" ? badge(stage, "busy") : badge("Waiting"),
+        at === 0 ? plain(note.replace(node + ": ", "")) : "",
+      ]),
     ],
   );
 
-const HOW = html`
-  <p class="muted">A run drains each host in turn, runs your command for it, and takes it back. It is begun where that command
-    can run: <code>drover maintenance run --command COMMAND</code></p>`;
+function buttons(run, settings) {
+  if (!(run?.pending.length > 0)) return [actions.startMaintenance(settings), actions.setWindow()];
+  return [run.paused || !run.runner ? actions.resumeMaintenance() : actions.pauseMaintenance(), actions.cancelMaintenance()];
+}
 
 export function maintenance() {
-  const run = load("GetConfig").answer?.maintenance;
-  const isOpen = run?.pending.length > 0;
-  const buttons = isOpen ? [run.paused ? nothing : actions.pauseMaintenance(), actions.cancelMaintenance()] : nothing;
-  return section("maintenance", "Maintenance", buttons, [isOpen ? state(run) : HOW, run ? hosts(run) : nothing]);
+  const { maintenance: run, maintenanceLead: lead, nextWindow, settings = [] } = load("GetConfig").answer ?? {};
+  const values = Object.fromEntries(settings.map(({ name, value }) => [name, value]));
+  const until = run?.runner && lead?.order?.until;
+  return section("maintenance", "Maintenance", buttons(run, values), [
+    html`<p class="muted">
+      ${run?.runner ? `It is led by ${run.runner}.` : "The cluster drains each host in turn, updates it, reboots it if need be, and takes it back."}
+      ${until ? html`No host is begun after ${time(until)}.` : nothing}
+      ${nextWindow ? html`The next window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
+    </p>`,
+    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead?.note ?? "") : nothing,
+  ]);
 }

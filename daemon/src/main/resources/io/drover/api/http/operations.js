@@ -1,6 +1,6 @@
 // Operations with their progress and steps.
 import { html, nothing } from "./lit-html.js";
-import { badge, duration, mood, sentence, table, time, total, vmLink, words } from "./format.js";
+import { advice, badge, duration, mood, plain, sentence, table, time, total, vmLink, words } from "./format.js";
 import { failoverSummary } from "./failover.js";
 import { maintenance } from "./maintenance.js";
 import * as actions from "./actions.js";
@@ -18,7 +18,6 @@ function summary(snapshot, operation) {
       <div class="title"><h3>${title(operation)}</h3> ${state(operation.state)}</div>
       ${operation.state === "Running" ? html`<progress max=${total(counts)} value=${done} aria-label=${title(operation)}></progress>` : nothing}
       <p class="muted">${done} of ${total(counts)} done · ${time(operation.createdAt)} · ${operation.actor}${operation.reason && ": " + operation.reason}</p>
-      ${operation.state === "Failed" ? html`<p>${sentence(operation.message)}</p>` : nothing}
       ${operation.state === "Running" ? html`<div class="buttons">${actions.cancel(operation.id, title(operation))}</div>` : nothing}
     </div>`;
 }
@@ -33,9 +32,15 @@ const steps = (operation) =>
       [step.source, step.target].filter(Boolean).join(" → "),
       duration(step.blackout),
       duration(step.duration),
-      step.message + (step.remedy && ` To do: ${step.remedy}`),
+      plain(step.message + (advice(step.remedy) && `. To do: ${step.remedy}`)),
     ]),
   );
+
+/** The steps say why it has failed, unless none of them has. */
+function details(operation) {
+  const isUntold = operation.state === "Failed" && operation.steps.every((step) => step.state !== "Failed");
+  return [isUntold ? html`<p>${sentence(plain(operation.message))}</p>` : nothing, operation.steps.length ? steps(operation) : nothing];
+}
 
 /** Returns the operations and the failovers as {summary, operation}: those that run, and then the newest first. */
 export const recent = (snapshot) =>
@@ -55,5 +60,5 @@ export function operations(snapshot) {
     ${maintenance()}
     <h2>Operations</h2>
     ${all.length ? nothing : html`<p class="muted">None yet.</p>`}
-    ${all.map(({ summary, operation }) => html`<article class="card">${summary()} ${operation?.steps.length ? steps(operation) : nothing}</article>`)}`;
+    ${all.map(({ summary, operation }) => html`<article class="card">${summary()} ${operation ? details(operation) : nothing}</article>`)}`;
 }

@@ -1,66 +1,99 @@
-// The cluster's verdict in one sentence, and its problems with what to do about them.
+// The cluster's verdict in one sentence, and each cause of trouble in one line with the button that helps.
 import { html, nothing } from "./lit-html.js";
-import { address, counted, mood, sentence, total, withCommand } from "./format.js";
+import { address, badge, counted, plain, sentence, some, total, withCommand } from "./format.js";
+import { progress } from "./maintenance.js";
 import * as actions from "./actions.js";
 
-const hostHistory = (node) => html`<a href=${address({ view: "timeline", node })}>History of ${node}</a>`;
-const openVm = (name) => html`<a href=${address({ view: "vm", name })}>Open ${name}</a>`;
+const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
+const openHost = (name) => link(`Open ${name}`, { view: "host", name });
+const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : link("The VMs", { view: "vms", sort: "-state" }));
 
-/** The button or link for a problem: by its remedy, or else by its kind. Each takes the problem's subject. */
+/** The buttons for a cause: by its remedy, or else by its kind. Each takes its subject. */
 const BY_REMEDY = {
   arm: actions.arm,
   restore: actions.arm,
   clear_quarantine: actions.clearQuarantine,
-  clear_faults: actions.clearFaults,
+  resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
+  clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
 };
 const BY_KIND = {
-  drain_failed: () => html`<a href="#operations">What could not move</a>`,
-  node_away: hostHistory,
-  node_down: hostHistory,
-  node_too_old: hostHistory,
-  node_unhealthy: hostHistory,
+  drain_failed: (node) => [link("What stays", { view: "host", name: node }), actions.drain(node, "Drain again")],
+  maintenance_failed: (node) => [openHost(node), actions.resume(node)],
+  fencing_device: openHost,
+  node_away: openHost,
+  node_down: openHost,
+  node_too_old: openHost,
+  node_unhealthy: openHost,
   vm_down: openVm,
   vm_hung: openVm,
+  vm_kept: openVm,
   vm_paused: openVm,
   vm_unmonitored: openVm,
-  vm_unsafe: () => html`<a href="#vms">All VMs</a>`,
-  rule_broken: () => html`<a href="#placement">The rules</a>`,
-  no_spare_room: () => html`<a href="#capacity">Capacity</a>`,
+  vm_unprotected: openVm,
+  vm_unsafe: openVm,
+  rule_broken: () => link("The rules", { view: "placement" }),
+  no_spare_room: () => link("Capacity", { view: "capacity" }),
 };
 
-function problem(text, toDo, { kind, subject, remedy }) {
-  const way = BY_REMEDY[remedy] ?? BY_KIND[kind];
+/** What no button can do stays in sight. */
+const IN_SIGHT = { start_host: "Start the host; it rejoins by itself.", check_host: "Check its power, its network and its agent." };
+
+function nextStep({ remedy, toDo, vmCount }, hasButton) {
+  if (remedy === "clear_faults") return vmCount ? "Drain it, and have it repaired." : "Have it repaired, and then clear its faults.";
+  return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
+}
+
+function line(cause) {
+  const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
+  const buttons = BY_REMEDY[remedy] ?? BY_KIND[kind];
+  const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, vmCount)}. ` : "";
   return html`
     <li>
-      <span>${withCommand(sentence(text))} ${toDo ? html`<span class="advice">${withCommand("To do: " + toDo)}</span>` : nothing}</span>
-      ${way ? way(subject) : nothing}
+      <details>
+        <summary>
+          <span>${badge(isCritical ? "critical" : "warning", isCritical ? "bad" : "warn")} <b>${title}</b></span>
+          <span class="advice">${affected}${nextStep(cause, buttons)}</span>
+        </summary>
+        ${details.map((text) => html`<p>${withCommand(sentence(plain(text)))}</p>`)}
+        ${count > details.length ? html`<p>And ${count - details.length} more.</p>` : nothing}
+        ${toDo && buttons ? html`<p>${withCommand("To do: " + toDo)}</p>` : nothing}
+      </details>
+      <div class="buttons">${buttons?.(subject, cause)}</div>
     </li>`;
 }
 
-function verdict({ status, nodes, vms, problems }) {
-  if (status.health === "NoCoordinator") return "Nothing is being decided: the cluster has no coordinator.";
-  const running = (vms.Running ?? 0) + (vms.Migrating ?? 0);
+function verdict({ status, nodes, problems, guarded, unguarded, causes }) {
+  if (status.health === "NoCoordinator") return ["bad", "Nothing is being decided: the cluster has no coordinator."];
+  const care = `${counted(guarded, "VM")} protected${unguarded ? `, ${unguarded.toLocaleString("en")} not` : ""}`;
+  if (problems) return [causes[0].isCritical ? "bad" : "warn", `${counted(problems, "problem")} to look at. ${care}.`];
+  if (unguarded && !guarded)
+    return ["warn", `Nothing is wrong, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not protected.`];
+  return ["good", `${unguarded || nodes.Paused ? "Nothing is wrong" : "All is well"}. ${care}.`];
+}
+
+function figures({ status, nodes, vms, outside, openNodes }) {
   const part = (count, all, noun) => (count === all ? "" : `${count.toLocaleString("en")} of `) + counted(all, noun);
-  const figures = `${part(running, total(vms), "VM")} running, ${part(nodes.Up ?? 0, total(nodes), "host")} in service`;
-  return problems ? `${counted(problems, "problem")} to look at: ${figures}.` : `All is well: ${figures}.`;
+  return html`
+    <p class="muted" id="figures">
+      ${part(nodes.Up ?? 0, total(nodes), "host")} in service · ${part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM")} running
+      ${outside ? html`· <a href="#discover">${outside.toLocaleString("en")} outside the cluster</a>` : nothing}
+      · ${status.coordinator} coordinates ${openNodes ? "· open to whoever reaches it" : nothing}
+    </p>`;
 }
 
 export function overview(snapshot) {
-  const { status, problems, openNodes } = snapshot;
+  const { status, problems, causes } = snapshot;
+  const [mood, text] = verdict(snapshot);
+  const night = causes.some(({ kind }) => kind.startsWith("maintenance")) ? "" : progress(status);
   return html`
-    <section class="verdict ${mood(status.health)}" aria-label="Verdict">
-      <p id="verdict" aria-live="polite">${verdict(snapshot)}</p>
-      ${
-        status.coordinator
-          ? html`<p class="muted">${status.coordinator} coordinates.
-        ${openNodes ? "The cluster is open: whoever reaches it controls it." : nothing}</p>`
-          : nothing
-      }
+    <section class="verdict ${mood}" aria-label="Verdict">
+      <p id="verdict" aria-live="polite">${text}</p>
+      ${status.coordinator ? figures(snapshot) : nothing}
+      ${night ? html`<p id="night"><a href="#operations">Maintenance</a> ${night}</p>` : nothing}
       ${
         problems
           ? html`<ul id="problems">
-        ${status.problems.map((text, at) => problem(text, status.toDo[at], status.problemDetails[at]))}
-        ${problems > status.problems.length ? html`<li>And ${problems - status.problems.length} more.</li>` : nothing}
+        ${causes.map(line)} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
       </ul>`
           : nothing
       }

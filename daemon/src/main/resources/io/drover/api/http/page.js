@@ -5,7 +5,10 @@ import { words } from "./format.js";
 import { follow, live, logOut, onChange } from "./live.js";
 import { overview } from "./overview.js";
 import { hosts } from "./hosts.js";
-import { vm, vms } from "./vms.js";
+import { host } from "./host.js";
+import { vms } from "./vms.js";
+import { vm } from "./vm.js";
+import { availability } from "./availability.js";
 import { discover } from "./discover.js";
 import { operations } from "./operations.js";
 import { timeline } from "./timeline.js";
@@ -15,7 +18,7 @@ import { capacity } from "./capacity.js";
 import { settings } from "./settings.js";
 import { banner } from "./failover.js";
 
-const VIEWS = { hosts, vms, vm, discover, operations, placement, capacity, timeline, incident, settings };
+const VIEWS = { hosts, host, vms, vm, discover, operations, placement, capacity, availability, timeline, incident, settings };
 const TABS = {
   hosts: "Hosts",
   vms: "VMs",
@@ -23,8 +26,9 @@ const TABS = {
   operations: "Operations",
   placement: "Placement",
   capacity: "Capacity",
+  availability: "Uptime",
   timeline: "History",
-  incident: "Incident",
+  incident: "Incidents",
   settings: "Settings",
 };
 
@@ -39,7 +43,7 @@ const visitor = ({ name, role, hasLogin }) => html`
 function draw() {
   const here = place();
   const { snapshot } = live;
-  const tab = here.view === "vm" ? "vms" : here.view;
+  const tab = { vm: "vms", host: "hosts" }[here.view] ?? here.view;
   if (snapshot) document.title = `${snapshot.status.cluster}: ${words(snapshot.status.health)} · Drover`;
   render(
     html`

@@ -1,6 +1,7 @@
 // What decides where VMs run and in which order they start: rules, racks and the start order.
 import { html } from "./lit-html.js";
 import { badge, pager, section, table, vmLink, whenLoaded, words } from "./format.js";
+import { listed } from "./fields.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
@@ -11,7 +12,7 @@ const ruleRow = ({ rule, holds, where, why }) => [
   [words(rule.kind), ["Rack", "Site"].includes(rule.scope) && "by " + words(rule.scope), rule.enforced && "enforced"]
     .filter(Boolean)
     .join(", "),
-  rule.vms.join(", "),
+  listed(rule.vms),
   html`<span>${badge(holds ? "holds" : "broken", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
   actions.removeRule(rule.name),
 ];
@@ -23,7 +24,7 @@ const rackRow = (rack) => [
   html`<div class="buttons">${actions.setRack(rack)} ${actions.removeRack(rack.name)}</div>`,
 ];
 
-const orderRow = (vm) => [vmLink(vm.name), vm.spec.startAfter.join(", "), actions.setStartOrder(vm)];
+const orderRow = (vm) => [vmLink(vm.name), listed(vm.spec.startAfter), actions.setStartOrder(vm)];
 
 export const placement = (snapshot, place) =>
   whenLoaded(load("GetConfig"), ({ rules, racks }) => [

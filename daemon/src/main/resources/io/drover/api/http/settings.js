@@ -2,6 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { badge, counted, refusal, section, table, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
+import { choiceText, meaningOf } from "./fields.js";
 import { save, today } from "./save.js";
 import * as actions from "./actions.js";
 
@@ -23,14 +24,29 @@ const backup = ({ cluster }) =>
       To bring them back: <code>drover restore FILE</code></p> ${backupNews}`,
   );
 
-const settingRow = (setting) => [
-  html`<code>${setting.name}</code>`,
-  setting.value === setting.defaultValue
-    ? setting.value
-    : html`<span><b>${setting.value}</b> <span class="muted">(default ${setting.defaultValue})</span></span>`,
-  html`<span class="muted">${setting.meaning}</span>`,
-  actions.setConfig(setting),
-];
+/** By the beginning of their names. */
+const GROUPS = { maintenance: "Maintenance", failover: "Failover", health: "Health", placement: "Placement", "": "Moves", lease: "Leases" };
+
+const groupOf = ({ name }) => (Object.hasOwn(GROUPS, name.split(".")[0]) ? name.split(".")[0] : "");
+
+function settingRow(setting) {
+  const shown = (value) => (setting.choices.length ? choiceText(value) : value || "none");
+  return [
+    html`${setting.label || setting.name}<small class="lines">${setting.name}</small>`,
+    setting.value === setting.defaultValue
+      ? shown(setting.value)
+      : html`<span><b>${shown(setting.value)}</b> <span class="muted">(default ${shown(setting.defaultValue)})</span></span>`,
+    html`<span class="muted">${meaningOf(setting)}</span>`,
+    actions.setConfig(setting),
+  ];
+}
+
+const groups = ({ settings }) =>
+  Object.entries(GROUPS).map(([group, title]) => {
+    const rows = settings.filter((setting) => groupOf(setting) === group).map(settingRow);
+    const list = table("Settings: " + title, ["Setting", "Value", "Meaning", "Action"], rows);
+    return rows.length ? section("settings-" + group, title, nothing, html`<div class="settings">${list}</div>`) : nothing;
+  });
 
 export function settings(snapshot) {
   const isArmed = !snapshot.status.settings.failover?.disarmed;
@@ -43,12 +59,5 @@ export function settings(snapshot) {
       <p class="muted">A disarmed cluster fences, starts and moves nothing by itself.</p>
     </section>
     ${backup(snapshot.status)}
-    ${whenLoaded(load("GetConfig"), ({ settings }) =>
-      section(
-        "settings",
-        "Settings",
-        nothing,
-        table("List of settings", ["Setting", "Value", "Meaning", "Action"], settings.map(settingRow)),
-      ),
-    )}`;
+    ${whenLoaded(load("GetConfig"), groups)}`;
 }

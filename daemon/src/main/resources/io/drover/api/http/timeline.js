@@ -1,6 +1,6 @@
 // The events of a period: when they were, the newest of them, and all of them as a file.
 import { html, nothing, svg } from "./lit-html.js";
-import { address, badge, counted, mood, refusal, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, badge, counted, filter, mood, pager, plain, refusal, select, table, time, vmLink, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 
@@ -9,7 +9,7 @@ const PERIODS = { 1: "The last day", 7: "The last week", 30: "The last 30 days",
 const LEVELS = { Info: "All events", Warning: "Warnings and errors", Error: "Errors" };
 const BARS = 48;
 const LOADED_MAX = 2000;
-const LISTED_MAX = 200;
+const ROWS = 100;
 const SEVERITIES = Object.keys(LEVELS);
 
 let exportNews = nothing;
@@ -19,7 +19,7 @@ export const eventTable = (events) =>
   events.length === 0
     ? html`<p class="muted">No events.</p>`
     : table(
-        "Events",
+        "List of events",
         ["Time", "Level", "Subject", "Event"],
         events
           .toReversed()
@@ -27,7 +27,7 @@ export const eventTable = (events) =>
             time(event.at),
             badge(event.severity),
             ["vm", "migration"].includes(event.topic) ? vmLink(event.subject) : event.subject,
-            event.text + (event.actor && ` (by ${event.actor})`),
+            plain(event.text) + (event.actor && ` (by ${event.actor})`),
           ]),
       );
 
@@ -67,40 +67,51 @@ async function exportAll(cluster, query) {
   const rows = [...found.values()]
     .reverse()
     .map(({ at, severity, origin, topic, subject, text, actor }) => [at, severity, origin, topic, subject, text, actor]);
-  save(`${cluster}-events-${today()}.csv`, "text/csv", csv([["Time", "Level", "Node", "Topic", "Subject", "Event", "By"], ...rows]));
+  save(`${cluster}-events-${today()}.csv`, "text/csv", csv([["Time", "Level", "Host", "Topic", "Subject", "Event", "By"], ...rows]));
   exportNews = nothing;
   redraw();
 }
 
-const select = (label, options, chosen, go) => html`
-  <select aria-label=${label} @change=${(event) => location.replace(address(go(event.target.value)))}>
-    ${Object.entries(options).map(([value, text]) => html`<option value=${value} ?selected=${value === String(chosen)}>${text}</option>`)}
-  </select>`;
+function list(events, place) {
+  const pages = Math.ceil(events.length / ROWS);
+  const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
+  const hasOlder = events.length === LOADED_MAX && page === pages - 1;
+  return html`
+    <div class="card">${eventTable(events.slice(-(page + 1) * ROWS, events.length - page * ROWS))}</div>
+    ${pager({ page, pages }, place)}
+    ${hasOlder ? html`<p class="pager"><a href=${address({ ...place, page: 0, before: events[0].at })}>Older events</a></p>` : nothing}`;
+}
 
 export function timeline({ status }, place) {
   const days = Object.hasOwn(PERIODS, place.days) ? Number(place.days) : 1;
   const from = Date.parse(status.at ?? new Date().toISOString()) - days * DAY_MILLIS;
   const least = place.severity ?? "Info";
-  const query = { node: place.node ?? "", leastSeverity: least, limit: LOADED_MAX, since: new Date(from) };
+  const query = { node: place.node ?? "", leastSeverity: least, words: place.filter ?? "", limit: LOADED_MAX, since: new Date(from) };
+  const anew = { ...place, page: 0, before: "" };
   return html`
     <div class="title">
       <h2>History${place.node ? " of " + place.node : ""}</h2>
       <div class="buttons">
-        ${select("Period", PERIODS, days, (days) => ({ ...place, days }))}
-        ${select("Least level", LEVELS, least, (severity) => ({ ...place, severity }))}
+        ${filter("Search events", anew)}
+        ${select("Period", Object.entries(PERIODS), days, (days) => ({ ...anew, days }))}
+        ${select("Least level", Object.entries(LEVELS), least, (severity) => ({ ...anew, severity }))}
         <button @click=${() => exportAll(status.cluster, query)}>Export as CSV</button>
       </div>
     </div>
     ${exportNews}
     ${whenLoaded(
       // A longer period makes every host read more of its files.
-      load("ListEvents", query, address(place), days > 1 ? 30_000 : undefined),
+      load(
+        "ListEvents",
+        { ...query, until: place.before },
+        { key: address({ ...place, page: 0 }), reloadMillis: days > 1 ? 30_000 : undefined },
+      ),
       ({ events, silentNodes }) => html`
       <div class="card">
         ${chart(events, from, days)}
         ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are counted. The export has all.</p>` : nothing}
         ${silentNodes.length ? html`<p>The events of ${silentNodes.join(", ")} are missing: no answer.</p>` : nothing}
       </div>
-      <div class="card">${eventTable(events.slice(-LISTED_MAX))}</div>`,
+      ${list(events, place)}`,
     )}`;
 }

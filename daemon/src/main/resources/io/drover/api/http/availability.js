@@ -1,0 +1,138 @@
+// Each VM's share of time up by month, and its outages.
+import { html, nothing } from "./lit-html.js";
+import { address, badge, duration, hostLink, pager, refusal, section, select, table, time, vmLink, whenLoaded } from "./format.js";
+import { call, load, redraw } from "./live.js";
+import { csv, save, today } from "./save.js";
+
+/** As many VMs as an answer has. */
+const ROWS = 200;
+const OUTAGES_LISTED = 50;
+const RELOAD_MILLIS = 10_000;
+const MONTH = new Intl.DateTimeFormat(undefined, { month: "long", year: "numeric" });
+const { timeZone } = MONTH.resolvedOptions();
+
+let exportNews = nothing;
+
+/** Rounds down, so that only a time without an outage has 100. */
+const percent = (share) => (share === undefined ? "" : String(Math.floor(share * 100_000) / 1000));
+
+const up = ({ share }) => (share === undefined ? "" : `${percent(share)} %`);
+
+const length = (seconds) => (seconds ? duration(seconds) : "");
+
+const monthMood = ({ share, unplanned }) => (share === undefined ? "idle" : !unplanned ? "good" : share >= 0.999 ? "warn" : "bad");
+
+function strip(months) {
+  const texts = months.map((month) => `${month.month}: ${up(month) || "no figure"}`);
+  return html`<span class="strip" role="img" aria-label=${texts.join(", ")}>${months.map((month, at) => html`<i class=${monthMood(month)} title=${texts[at]}></i>`)}</span>`;
+}
+
+const DOWN = ["Unplanned", "Planned", "Unknown"];
+const down = ({ unplanned, planned, unknown }) => [unplanned, planned, unknown].map(length);
+
+function outageTable(vms, hasNames) {
+  const outages = vms
+    .flatMap(({ vm, outages }) => outages.map((outage) => ({ vm, ...outage })))
+    .sort((one, other) => Date.parse(other.since) - Date.parse(one.since));
+  const rows = outages
+    .slice(0, OUTAGES_LISTED)
+    .map((outage) => [
+      vmLink(outage.vm),
+      time(outage.since),
+      duration(outage.length) + (outage.ongoing ? " so far" : ""),
+      badge(outage.planned ? "planned" : "unplanned", outage.planned ? "idle" : "bad"),
+      hostLink(outage.host),
+      outage.why,
+    ]);
+  const from = hasNames ? 0 : 1;
+  return rows.length
+    ? table(
+        "List of outages",
+        ["VM", "Down since", "For", "Kind", "On", "Why"].slice(from),
+        rows.map((row) => row.slice(from)),
+      )
+    : html`<p class="muted">No outages.</p>`;
+}
+
+export const ofVm = (name) =>
+  section(
+    "uptime",
+    "Uptime",
+    nothing,
+    whenLoaded(load("GetAvailability", { vms: [name], timeZone }, { reloadMillis: RELOAD_MILLIS }), ({ vms }) => [
+      table(
+        "Months",
+        ["Month", "Up", ...DOWN],
+        vms.flatMap(({ months }) => months.toReversed().map((month) => [month.month, up(month), ...down(month)])),
+      ),
+      outageTable(vms, false),
+    ]),
+  );
+
+const whole = (seconds) => String(Math.round(seconds));
+
+const FILES = {
+  months: [
+    ["VM", "Month", "Percent up", "Seconds up", ...DOWN],
+    ({ vm, months }) =>
+      months.map((each) => [vm, each.month, percent(each.share), ...[each.up, each.unplanned, each.planned, each.unknown].map(whole)]),
+  ],
+  outages: [
+    ["VM", "Since", "Seconds", "Kind", "Cause", "Host"],
+    ({ vm, outages }) =>
+      outages.map((each) => [vm, each.since, whole(each.length), each.planned ? "planned" : "unplanned", each.cause, each.host]),
+  ],
+};
+
+async function exportAll(cluster, query, what) {
+  const [heads, rowsOf] = FILES[what];
+  const vms = [];
+  for (let isMore = true; isMore;) {
+    const { answer, problem } = await call("GetAvailability", { ...query, skip: vms.length });
+    exportNews = problem ? refusal(problem) : nothing;
+    redraw();
+    if (problem) return;
+    vms.push(...answer.vms);
+    isMore = answer.vms.length > 0 && vms.length < answer.total;
+  }
+  save(`${cluster}-${what}-${today()}.csv`, "text/csv", csv([heads, ...vms.flatMap(rowsOf)]));
+}
+
+const monthStart = (back) => new Date(new Date().getFullYear(), new Date().getMonth() - back);
+
+const PERIODS = [
+  ["", "The last 12 months"],
+  ...Array.from({ length: 12 }, (unused, back) => [String(back + 1), MONTH.format(monthStart(back))]),
+];
+
+export function availability({ status }, place) {
+  const back = Number(place.month) - 1;
+  const query = { timeZone, ...(back >= 0 ? { since: monthStart(back), until: monthStart(back - 1) } : { since: monthStart(11) }) };
+  const page = Math.max(0, Number(place.page) || 0);
+  const exports = Object.keys(FILES).map(
+    (what) => html`<button @click=${() => exportAll(status.cluster, query, what)}>Export ${what}</button>`,
+  );
+  return html`
+    <div class="title">
+      <h2>Uptime</h2>
+      <div class="buttons">${select("Period", PERIODS, place.month ?? "", (month) => ({ view: place.view, month }))} ${exports}</div>
+    </div>
+    ${exportNews}
+    ${whenLoaded(
+      load("GetAvailability", { ...query, skip: page * ROWS }, { key: address(place), reloadMillis: RELOAD_MILLIS }),
+      ({ since, vms, total, silentNodes }) =>
+        vms.length === 0
+          ? html`<p class="card muted">No VM was seen in that period.</p>`
+          : html`
+      <div class="card">
+        <p class="muted">Since ${time(since)}. The share leaves out planned outages, and time in which the cluster did not see the VM.
+          ${silentNodes.length ? `What only ${silentNodes.join(", ")} has kept counts as unknown: no answer.` : nothing}</p>
+        ${table(
+          "Uptime of each VM",
+          ["VM", "Up", "By month", ...DOWN],
+          vms.map(({ vm, all, months }) => [vmLink(vm), up(all), strip(months), ...down(all)]),
+        )}
+      </div>
+      ${pager({ page, pages: Math.ceil(total / ROWS) }, place)} ${section("outages", "The last outages", nothing, outageTable(vms, true))}`,
+    )}`;
+}

@@ -1,0 +1,130 @@
+// Graphs of the processors and the memory of a host or VM over the last day, with its moves and failures marked.
+import { html, nothing } from "./lit-html.js";
+import { section, size, whenLoaded } from "./format.js";
+import { load } from "./live.js";
+
+const HEIGHT = 150;
+const RELOAD_MILLIS = 30_000;
+const DAY_SECONDS = 24 * 60 * 60;
+
+/** A young history is shown over no less than this. */
+const LEAST_SECONDS = 30 * 60;
+
+/** Samples come each minute. The line breaks where they are further apart. */
+const GAP_SECONDS = 150;
+
+const THEME = matchMedia("(prefers-color-scheme: dark)");
+const CLOCK = new Intl.DateTimeFormat(undefined, { hour: "2-digit", minute: "2-digit", hourCycle: "h23" });
+const clock = (seconds) => CLOCK.format(seconds * 1000);
+
+/** Draws `content`: {times, values, most, format, marks}. The library is fetched when the first graph is shown. */
+class Graph extends HTMLElement {
+  #content;
+  #plot;
+  #redraw = () => this.#draw();
+  #resizes = new ResizeObserver(this.#redraw);
+
+  set content(next) {
+    if (JSON.stringify(next) === JSON.stringify(this.#content)) return;
+    this.#content = next;
+    this.#draw();
+  }
+
+  connectedCallback() {
+    this.#resizes.observe(this);
+    THEME.addEventListener("change", this.#redraw);
+  }
+
+  disconnectedCallback() {
+    this.#resizes.disconnect();
+    THEME.removeEventListener("change", this.#redraw);
+    this.#plot?.destroy();
+  }
+
+  #colour = (name) => () => getComputedStyle(this).getPropertyValue("--" + name);
+
+  async #draw() {
+    const { default: Plot } = await import("./uplot.js");
+    if (!this.isConnected || !this.clientWidth) return;
+    const { times, values, most, format } = this.#content;
+    const last = times.at(-1);
+    const line = { stroke: this.#colour("line"), width: 1 };
+    const axis = { stroke: this.#colour("muted"), grid: line, ticks: { show: false } };
+    const options = {
+      width: this.clientWidth,
+      height: HEIGHT,
+      legend: { show: false },
+      cursor: { y: false, drag: { x: false } },
+      scales: { x: { range: [Math.max(last - DAY_SECONDS, Math.min(times[0], last - LEAST_SECONDS)), last] }, y: { range: [0, most] } },
+      axes: [
+        { ...axis, size: 28, space: 70, values: (plot, ticks) => ticks.map(clock) },
+        { ...axis, size: 68, splits: [0, most / 2, most], values: (plot, ticks) => ticks.map(format) },
+      ],
+      series: [{}, { stroke: this.#colour("accent"), fill: this.#colour("wash"), width: 2, points: { show: times.length < 3 } }],
+      hooks: { draw: [(plot) => this.#mark(plot)], setCursor: [(plot) => this.#tell(plot)] },
+    };
+    this.#plot?.destroy();
+    this.#plot = new Plot(options, [times, values], this);
+  }
+
+  #mark(plot) {
+    const { ctx, bbox, scales } = plot;
+    for (const { at, isFailure } of this.#content.marks.filter(({ at }) => at >= scales.x.min)) {
+      ctx.fillStyle = this.#colour(isFailure ? "bad" : "good")();
+      ctx.fillRect(plot.valToPos(Math.min(at, scales.x.max), "x", true) - 1, bbox.top, 2, isFailure ? bbox.height : bbox.height / 4);
+    }
+  }
+
+  #tell({ cursor: { idx } }) {
+    const { times, values, format } = this.#content;
+    this.dataset.reading = idx === null || values[idx] === null ? "" : `${clock(times[idx])}  ${format(values[idx])}`;
+  }
+}
+customElements.define("drover-graph", Graph);
+
+const FAILURES = ["vm_lost_its_host", "vm_crashed", "vm_hung", "vm_given_up", "node_fenced", "hardware_fault", "storage_lost"];
+
+const marksOf = (events) =>
+  events
+    .filter(({ kind }) => kind === "migration" || FAILURES.includes(kind))
+    .map(({ at, kind }) => ({ at: Date.parse(at) / 1000, isFailure: kind !== "migration" }));
+
+function graph(title, points, valueOf, most, format, marks) {
+  const times = [];
+  const values = [];
+  for (const point of points) {
+    const at = Date.parse(point.at) / 1000;
+    if (at - times.at(-1) > GAP_SECONDS) {
+      times.push(at - 1);
+      values.push(null);
+    }
+    times.push(at);
+    values.push(valueOf(point));
+  }
+  const peak = Math.max(...values);
+  return html`
+    <div>
+      <h3>${title} <small>${format(values.at(-1))}, at most ${format(peak)}</small></h3>
+      <drover-graph role="img" aria-label="${title} over the last day" .content=${{ times, values, most: Math.max(most, peak) || 1, format, marks }}></drover-graph>
+    </div>`;
+}
+
+const percent = (share) => `${Math.round(share * 100)} %`;
+
+/** Draws both graphs of a {node} or a {vm} that has so many processors and bytes. */
+export const graphs = (subject, cpus, memory, events = []) =>
+  section(
+    "load",
+    "The last day",
+    html`<span class="key good">move</span> <span class="key bad">failure</span>`,
+    whenLoaded(load("GetLoad", subject, { reloadMillis: RELOAD_MILLIS }), ({ points, silentNodes }) => [
+      points.length
+        ? html`<link rel="stylesheet" href="uplot.css">
+          <div class="graphs">
+            ${graph("Processors", points, (point) => Math.min(1, point.processors / Math.max(1, cpus)), 1, percent, marksOf(events))}
+            ${graph("Memory", points, (point) => point.memory, memory, size, marksOf(events))}
+          </div>`
+        : html`<p class="muted">Nothing has been measured yet.</p>`,
+      silentNodes.length ? html`<p class="muted">What ${silentNodes.join(", ")} has measured is missing: no answer.</p>` : nothing,
+    ]),
+  );

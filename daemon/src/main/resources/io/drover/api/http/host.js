@@ -1,0 +1,89 @@
+// One host: its load, its VMs, its checks and storage, what would keep VMs on it, and its events.
+import { html, nothing } from "./lit-html.js";
+import { address, badge, duration, facts, pager, plain, section, size, table, time, vmLink, whenLoaded, words } from "./format.js";
+import { load } from "./live.js";
+import { graphs } from "./graph.js";
+import { hostButtons, roles, states } from "./hosts.js";
+import { vmTable } from "./vms.js";
+import { eventTable } from "./timeline.js";
+import * as actions from "./actions.js";
+
+const EVENTS_LISTED = 15;
+
+function staying({ drain }) {
+  const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), plain(why)]);
+  return rows.length ? section("staying", "What a drain would leave here", nothing, table("Obstacles", ["VM", "Why"], rows)) : nothing;
+}
+
+const checks = ({ name, probes, faults }) =>
+  probes.length + faults.length === 0
+    ? nothing
+    : section(
+        "checks",
+        "Health checks",
+        faults.length ? actions.clearFaults(name) : nothing,
+        table(
+          "Health checks of " + name,
+          ["Check", "State", "Finding"],
+          [
+            ...faults.map(({ probe, evidence }) => [probe, badge("fault", "bad"), evidence]),
+            ...probes
+              .filter((probe) => !faults.some((fault) => fault.probe === probe.name))
+              .map((probe) => [probe.name, badge(probe.level), probe.evidence]),
+          ],
+        ),
+      );
+
+const SHARE_MOODS = { Reached: "good", Missing: "bad", Hung: "bad" };
+
+const storage = ({ name, shares }) =>
+  shares.length === 0
+    ? nothing
+    : section(
+        "storage",
+        "Storage",
+        nothing,
+        table(
+          "Storage of " + name,
+          ["Share", "State", "Read in"],
+          shares.map(({ share, state, time }) => [share, badge(state, SHARE_MOODS[state] ?? "warn"), duration(time)]),
+        ),
+      );
+
+export function host(snapshot, place) {
+  const [node] = snapshot.status.nodes;
+  if (!node) return html`<p class="card">There is no host ${place.name}.</p>`;
+  const events = load("ListEvents", { node: node.name, limit: 500 }, { reloadMillis: 5000 });
+  return html`
+    <div class="title">
+      <h2>${node.name}</h2> ${states(node).map((each) => badge(...each))}
+      <div class="buttons">${node.witness ? nothing : hostButtons(node, snapshot.matching)}</div>
+    </div>
+    <div class="columns">
+      <div class="side">
+        ${staying(node)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
+        ${snapshot.matching ? section("guests", "VMs", nothing, [vmTable(snapshot, place, "node"), pager(snapshot, place)]) : nothing}
+        ${checks(node)} ${storage(node)}
+        ${section(
+          "history",
+          "Events",
+          html`<a href=${address({ view: "timeline", node: node.name })}>All events</a>`,
+          whenLoaded(events, ({ events }) => eventTable(events.slice(-EVENTS_LISTED))),
+        )}
+      </div>
+      <div class="side">
+        ${facts({
+          Role: roles(snapshot.status, node),
+          Since: node.since && time(node.since),
+          "Paused by": node.state === "Paused" && [node.actor, node.reason].filter(Boolean).join(": "),
+          Memory: node.memoryTotal > 0 && `${size(node.memoryAvailable)} free of ${size(node.memoryTotal)}`,
+          Processors: node.cpus || "",
+          Switches: node.switches.join(", "),
+          "Not in the cluster": node.otherVms.join(", "),
+          Lease: words(node.lease),
+          Address: node.grpcAddress,
+          Version: node.version,
+        })}
+      </div>
+    </div>`;
+}

@@ -1,0 +1,82 @@
+// One VM: its load, why it is where it is, what binds it, its outages and its events.
+import { html, nothing } from "./lit-html.js";
+import { badge, duration, facts, hostLink, plain, section, sentence, size, table, time, whenLoaded, words } from "./format.js";
+import { load } from "./live.js";
+import { graphs } from "./graph.js";
+import { ofVm } from "./availability.js";
+import { eventTable } from "./timeline.js";
+import { vmSettings } from "./vms.js";
+import * as actions from "./actions.js";
+
+const HOSTS_LISTED = 50;
+const EVENTS_LISTED = 30;
+
+const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
+
+const needs = ({ traits }) =>
+  (traits?.needs ?? []).filter(({ values }) => values.length).map(({ kind, values }) => `${words(kind)} ${values.join(" or ")}`);
+
+function about(vm, failover) {
+  const move = vm.lastMigration;
+  return facts({
+    Host: vm.node && hostLink(vm.node),
+    Since: vm.since && time(vm.since),
+    Care: [words(vm.care ?? "Protected"), vm.obstacle].filter(Boolean).join(": "),
+    "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : badge("no", "warn")),
+    Memory: size(vm.memory),
+    Processors: vm.cpus,
+    Priority: words(vm.priority),
+    Restarts: vm.restarts,
+    "Preferred hosts": vm.spec.preferredOwners.join(", "),
+    "Possible hosts": vm.spec.possibleOwners.join(", "),
+    "Starts after": lines(vm.spec.startAfter),
+    Needs: lines(needs(vm.spec)),
+    Disks: lines(vm.spec.disks.map((disk) => disk.path)),
+    Switches: vm.spec.networks.join(", "),
+    "Last move": move && `${move.source} → ${move.target}, ${move.succeeded ? "blackout " + duration(move.blackout) : plain(move.reason)}`,
+  });
+}
+
+const buttons = ({ vm, candidates, settings }) => [
+  vm.node
+    ? actions.migrate(
+        [vm],
+        candidates.filter((each) => each.possible && each.node !== vm.node).map((each) => each.node),
+      )
+    : nothing,
+  vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start([vm]) : nothing,
+  vm.desired === "Running" ? actions.stop([vm]) : nothing,
+  actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
+  actions.removeVms([vm]),
+];
+
+const why = ({ vm, sentences, candidates }) =>
+  section("why", "Why is it here?", nothing, [
+    sentences.map((text) => html`<p>${text.startsWith(vm.name) ? plain(text) : sentence(plain(text))}.</p>`),
+    vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Move to ${vm.move.target}"></progress>` : nothing,
+    table(
+      "Hosts",
+      ["Host", "Could run it", "Why"],
+      candidates.slice(0, HOSTS_LISTED).map((each) => [hostLink(each.node), each.possible ? "yes" : "no", plain(each.why)]),
+    ),
+  ]);
+
+export const vm = (snapshot, { name = "" }) =>
+  whenLoaded(load("ExplainVm", { vm: name }), (explained) => {
+    const { vm } = explained;
+    const events = load("ListEvents", { vm: vm.name, limit: 500 });
+    return html`
+      <div class="title"><h2>${vm.name}</h2> ${badge(vm.state)} <div class="buttons">${buttons(explained)}</div></div>
+      <div class="columns">
+        <div class="side">
+          ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
+          ${section(
+            "history",
+            "Events",
+            nothing,
+            whenLoaded(events, ({ events }) => eventTable(events.slice(-EVENTS_LISTED))),
+          )}
+        </div>
+        <div class="side">${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0]?.failover)}</div>
+      </div>`;
+  });
