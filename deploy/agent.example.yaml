@@ -173,6 +173,15 @@ builtInProbes: true
   # Checks free host memory. This entry replaces the built-in probe. Defaults: 5% and 2%
 ##  - {name: memory, type: memory, warningBelow: 4%, criticalBelow: 1%}
 
+# The only commands that "drover maintenance start" and the maintenance window can have this agent run, under its own
+# account and without a shell. "Install-Drover.ps1 -WindowsUpdate" and "drover-update --enable" write this section.
+# Default: the cluster cannot update this host
+##maintenance:
+  # Exits with 0, or with 3010 or 194 if the host then needs a reboot. It may be run again. Required.
+##  update: [/usr/bin/drover-update, update]
+  # Orders the reboot, and exits with 0 before it begins. Required.
+##  reboot: [/usr/bin/drover-update, reboot]
+
 # Whom to tell when "drover status" lists a problem, and when it is over. Give this section to at least three nodes, the
 # witness included: of those that share a target's name, one sends. "drover notify test FILE" tries it. Default: nobody
 ##notifications:

@@ -26,6 +26,7 @@ cp -a %{staged}/. %{buildroot}
 %files
 %dir /etc/drover
 /usr/bin/drover
+/usr/bin/drover-update
 /usr/lib/drover
 /usr/lib/systemd/sleep.conf.d/*
 /usr/lib/systemd/system/*

@@ -47,6 +47,10 @@ gateway. Hyper-V does not encrypt migrations.
 The shares that hold the VMs, such as \\fs\vms. The account and the hosts' computer accounts get full control of each,
 and of its folder. You must be an administrator of its server. Default: the shares of this host's VMs.
 
+.PARAMETER WindowsUpdate
+Lets the cluster install this host's Windows updates and reboot it, in "drover maintenance start" and in its maintenance
+window. A running agent is restarted, which no VM notices.
+
 .PARAMETER Force
 Does not ask.
 
@@ -115,6 +119,7 @@ param(
     [ValidatePattern('^[\w.@:\[\]-]+$')] [string] $Join,
     [switch] $Force,
     [switch] $Witness,
+    [switch] $WindowsUpdate,
     [ValidatePattern('^[\w.-]+$')] [string] $WitnessHost,
     [ValidatePattern('^[\d.]+/\d+$|^[\da-f:]+/\d+$')] [string[]] $MigrationNetwork = @(),
     [ValidatePattern('^\\\\[\w.-]+\\[^\\]+$')] [string[]] $Share = @()
@@ -212,6 +217,9 @@ try {
     if ($makesNode) {
         Write-Node
         Disable-Sleep
+    }
+    if ($WindowsUpdate -and -not $Witness) {
+        Add-UpdateCommand -Script (Join-Path -Path $PSScriptRoot -ChildPath 'Update-DroverHost.ps1')
     }
     Register-EventSource
     Install-AgentService -Sid $accountSid

@@ -21,7 +21,7 @@ function New-Package {
         [System.IO.File]::WriteAllText("$package/windows$($file.FullName.Substring($scripts.Length))", $text.Replace("`n", "`r`n"))
     }
     'drover.cmd', 'prunsrv.exe' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$package/bin/$_" }
-    'gpupdate.exe', 'icacls.exe', 'powercfg.exe', 'secedit.exe', 'setspn.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
+    'gpupdate.exe', 'icacls.exe', 'powercfg.exe', 'secedit.exe', 'setspn.exe', 'shutdown.exe', 'winrm.cmd' | ForEach-Object { Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/$_" }
     'Hyper-V', 'ActiveDirectory' | ForEach-Object { Set-Content "$env:STAND_IN/Modules/$_/$_.psm1" '' }
     $env:DROVER_BIN = (Resolve-Path "$scripts/../bin").Path
     $env:PSModulePath += ":$env:STAND_IN/Modules"

@@ -459,4 +459,18 @@ Test-Case 'the update uses the provider of each Windows, and says whether a rebo
     Assert-Failure { Update-Host 20348 -Answer 0x80240016 } 'Windows Update failed with 0x80240016.'
 }
 
+Test-Case 'on request, the agent may update and reboot its own host' {
+    $null = Install @{ Start = $true }
+    $null = Read-Change
+    $null = Install @{ WindowsUpdate = $true }
+    Assert-Like (Read-Change) 'stop drover-agent; start drover-agent*'
+    $null = Install @{ WindowsUpdate = $true }
+    Assert-Equal @((Read-Change) -like 'st*').Count '0'
+    $command = "powershell.exe, -NoProfile, -NonInteractive, -File, '$data/Update-DroverHost.ps1', -Here"
+    Assert-Equal ((Get-Content "$data/agent.yaml") -ne '') "maintenance:;   update: [$command];   reboot: [$command, -Reboot]"
+    Assert-Equal (Update-Host 20348 -IsRebootPending $true -Options @{ Here = $true }) '3010'
+    Assert-Equal (Update-Host 20348 -Options @{ Here = $true; Reboot = $true }) '0'
+    Assert-Equal (Read-Change) 'ScanForUpdates; InstallUpdates; reboot'
+}
+
 exit [int] ($failures -gt 0)

@@ -25,6 +25,7 @@ case $name$line in
     'powercfg.exe /query SCHEME_CURRENT SUB_SLEEP STANDBYIDLE')
         printf 'Index: 0x%08x\n' 1 "$([[ -e $MACHINE/awake ]] && echo 0 || echo 1800)" 900
         ;;
+    'shutdown.exe /r /t 10 /d p:2:17') echo 'reboot' >>"$STAND_IN/changes" ;;
     'gpupdate.exe /target:computer') echo 'update policy' >>"$STAND_IN/changes" ;;
     'icacls.exe D:\vms /grant '*) printf '%s\n' "${@:3}" >>"$STAND_IN/folder-rights" ;;
     'prunsrv.exe //DS//drover-agent') rm "$MACHINE/service" && echo 'delete service' >>"$STAND_IN/changes" ;;

@@ -36,6 +36,7 @@ function Confirm-Plan {
             "  - add $ServiceAccount to the local group $Group, and let it log on as a service"
             "  - enable live migration with Kerberos, in $(if ($subnets.Count -gt 0) { $subnets -join ', ' } else { "the host's migration networks" })"
             $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
+            if ($WindowsUpdate) { '  - let the cluster install Windows updates here, and reboot this host' }
             "  - move the VMs away before each shutdown, and let WMI read Hyper-V's event log"
         }
         "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986, 6600 })) -join ', ') to $($allowed -join ', ')"
@@ -56,6 +57,29 @@ function Write-Node {
 
     if ($PSCmdlet.ShouldProcess($ConfigPath, 'write the configuration and the keys')) {
         Invoke-Setup -Option '--no-start' -Failure 'The configuration is not written' | Out-Null
+    }
+}
+
+# The script is copied, because the package's folder changes with each release.
+function Add-UpdateCommand {
+    [CmdletBinding(SupportsShouldProcess)]
+    param([string] $Script)
+
+    if (-not $PSCmdlet.ShouldProcess($ConfigPath, 'name the commands that update and reboot this host')) {
+        return
+    }
+    $copy = Join-Path -Path $dataFolder -ChildPath 'Update-DroverHost.ps1'
+    [System.IO.File]::Copy($Script, $copy, $true)
+    $text = [System.IO.File]::ReadAllText($ConfigPath)
+    if ($text -match '(?m)^maintenance:') {
+        return
+    }
+    $command = "powershell.exe, -NoProfile, -NonInteractive, -File, '$copy', -Here"
+    [System.IO.File]::WriteAllText($ConfigPath, "$text`nmaintenance:`n  update: [$command]`n  reboot: [$command, -Reboot]`n")
+    $service = Get-Service -Name $serviceName -ErrorAction SilentlyContinue
+    if ($null -ne $service -and $service.Status -eq 'Running') {
+        Stop-Service -Name $serviceName
+        Start-Service -Name $serviceName
     }
 }
 

@@ -38,6 +38,37 @@ function Get-DroverIncident {
     }
 }
 
+function Get-DroverAvailability {
+    <#
+    .SYNOPSIS
+    Shows each VM's share of time up, in all and by month, and its outages. Months begin in UTC.
+
+    .PARAMETER Name
+    Only these VMs.
+
+    .PARAMETER After
+    Only from this time on.
+
+    .EXAMPLE
+    (Get-DroverAvailability sql1).Outages
+    #>
+    [CmdletBinding()]
+    [OutputType('Drover.Availability')]
+    param(
+        [Parameter(Position = 0)] [string[]] $Name = @(),
+        [datetime] $After
+    )
+
+    $request = @{ vms = $Name; skip = 0 }
+    if ($After) { $request.since = $After.ToUniversalTime().ToString('o') }
+    do {
+        $answer = Invoke-Query -Caller $PSCmdlet -Method 'GetAvailability' -Request $request
+        $vms = @($answer | ForEach-Object { $_.vms })
+        $vms | ForEach-Object { ConvertTo-DroverObject -Message $_ -Type 'Availability' }
+        $request.skip += $vms.Count
+    } while ($vms.Count -gt 0 -and $request.skip -lt $answer.total)
+}
+
 function Disable-DroverFailover {
     <#
     .SYNOPSIS
@@ -222,7 +253,7 @@ function Stop-DroverOperation {
 function Get-DroverMaintenance {
     <#
     .SYNOPSIS
-    Shows the current or last run of 'drover maintenance run'.
+    Shows the current or last maintenance run.
 
     .EXAMPLE
     (Get-DroverMaintenance).Pending
@@ -234,6 +265,79 @@ function Get-DroverMaintenance {
     foreach ($run in (Invoke-Query -Caller $PSCmdlet -Method 'GetConfig').maintenance) {
         ConvertTo-DroverObject -Message $run -Type 'Maintenance'
     }
+}
+
+function Start-DroverMaintenance {
+    <#
+    .SYNOPSIS
+    Has the cluster update one host after the other. What is left out is taken from the settings maintenance.*.
+
+    .PARAMETER Node
+    The hosts, in this order. By default, all that are up.
+
+    .PARAMETER At
+    When to begin. By default, now.
+
+    .PARAMETER Until
+    No host is begun after this time.
+
+    .PARAMETER LeaveOthers
+    Reboots a host under VMs that are only watched, or are not in the cluster.
+
+    .PARAMETER Immovable
+    What happens to VMs that cannot leave. Fail fails the host, and Run lets them run on. Save and ShutDown stop them
+    for the reboot.
+
+    .PARAMETER MaxFailures
+    Goes on until more hosts than this have failed.
+
+    .PARAMETER Limit
+    The longest time for an update, for a drain and for each wait.
+
+    .PARAMETER Reason
+    Why, for the history.
+
+    .EXAMPLE
+    Start-DroverMaintenance -At '2027-01-09 02:00' -Until '2027-01-09 06:00'
+    #>
+    [CmdletBinding(SupportsShouldProcess)]
+    param(
+        [string[]] $Node = @(),
+        [datetime] $At,
+        [datetime] $Until,
+        [switch] $LeaveOthers,
+        [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable,
+        [ValidateRange(0, 1000)] [int] $MaxFailures = 0,
+        [timespan] $Limit,
+        [string] $Reason
+    )
+
+    $request = @{ nodes = $Node; maxFailures = $MaxFailures }
+    if ($At) { $request.at = $At.ToUniversalTime().ToString('o') }
+    if ($Until) { $request.until = $Until.ToUniversalTime().ToString('o') }
+    if ($LeaveOthers) { $request.leaveOthers = $true }
+    if ($Immovable) { $request.immovable = $Immovable }
+    if ($PSBoundParameters.ContainsKey('Limit')) { $request.limit = $Limit.TotalSeconds }
+    Invoke-Change -Caller $PSCmdlet -Target 'a maintenance run' -Action 'start' -Method 'StartMaintenance' -Request $request -Reason $Reason
+}
+
+function Resume-DroverMaintenance {
+    <#
+    .SYNOPSIS
+    Has the cluster go on with a maintenance run that is paused or has stopped.
+
+    .PARAMETER Reason
+    Why, for the history.
+
+    .EXAMPLE
+    Resume-DroverMaintenance
+    #>
+    [CmdletBinding(SupportsShouldProcess)]
+    param(
+        [string] $Reason
+    )
+
+    Invoke-Change -Caller $PSCmdlet -Target 'the maintenance run' -Action 'resume' -Method 'ResumeMaintenance' -Request @{} -Reason $Reason
 }
 
 function Suspend-DroverMaintenance {

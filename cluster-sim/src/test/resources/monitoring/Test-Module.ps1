@@ -95,8 +95,11 @@ Assert-Like 'advice' (Get-DroverCluster).ToDo '*drover arm*'
 Enable-DroverFailover
 Assert-Like 'capacity' (Get-DroverCapacity).ToleratedByQuorum '1'
 Assert-Like 'no incident' @(Get-DroverIncident -Before (Get-Date).AddDays(-1)).Count '0'
+Assert-Like 'availability' (Get-DroverAvailability)[0].Months[0].Month '2*-*'
 Assert-Like 'no run' @(Get-DroverMaintenance).Count '0'
 Assert-Like 'pause' (Get-Failure { Suspend-DroverMaintenance }) '*no maintenance run*'
+Assert-Like 'start' (Get-Failure { Start-DroverMaintenance -At (Get-Date).AddHours(1) -Limit 02:00:00 }) '*no maintenance run was begun*'
+Assert-Like 'go on' (Get-Failure { Resume-DroverMaintenance }) '*no maintenance run is under way*'
 Assert-Like 'cancel' (Get-Failure { Stop-DroverMaintenance }) '*no maintenance run*'
 Assert-Like 'evacuation' (Clear-DroverNode (Get-DroverVM vm1).Node -WhatIf).Vm '*vm1*'
 $null = Optimize-DroverCluster -WhatIf
