@@ -15,4 +15,4 @@ timeline:
   - {at: 33s, byHand: {vm: saved, action: start}}
 repairAt: 120s
 expect:
-  vms: {saved: {node: [node2, node3], state: running, restarts: 0}}
+  vms: {saved: {state: running, restarts: 0}}

@@ -2,7 +2,6 @@ package io.drover.api;
 
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
-import com.google.protobuf.util.Timestamps;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
@@ -392,7 +391,7 @@ public final class RequestCodec {
     }
 
     private static Instant moment(String what, Timestamp time) {
-        if (!Timestamps.isValid(time)) {
+        if (!Times.isValid(time)) {
             throw new IllegalArgumentException(what + ": it is no time (expected: one before the year 10000)");
         }
         return Times.fromProto(time);

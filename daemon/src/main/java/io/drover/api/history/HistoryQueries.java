@@ -1,7 +1,6 @@
 package io.drover.api.history;
 
 import com.google.protobuf.Timestamp;
-import com.google.protobuf.util.Timestamps;
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.engine.coordinator.requests.References;
@@ -187,7 +186,7 @@ public final class HistoryQueries {
     }
 
     private static Instant moment(Timestamp time) {
-        if (!Timestamps.isValid(time)) {
+        if (!Times.isValid(time)) {
             throw mistake("a time is out of range");
         }
         return Times.fromProto(time);

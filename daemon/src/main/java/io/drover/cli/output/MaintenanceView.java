@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
 /** Shows the current or last maintenance run, and the next window. */
 public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone) {
     public JsonNode tree() {
-        ObjectNode tree = (ObjectNode) ProtoJson.tree(config.getMaintenance());
+        ObjectNode tree = ProtoJson.tree(config.getMaintenance());
         JsonNode whole = ProtoJson.tree(config);
         if (config.hasMaintenanceLead()) {
             tree.set("lead", whole.get("maintenanceLead"));

@@ -93,21 +93,25 @@ final class SspiProof implements Prover.Proof {
         reply.ifPresent(bytes -> given.add(new Sspi.SecBuffer(Sspi.SECBUFFER_TOKEN, bytes)));
         certificate.map(TlsBinding::of).ifPresent(bytes -> given.add(new Sspi.SecBuffer(CHANNEL_BINDINGS, bytes)));
         ManagedSecBufferDesc output = new ManagedSecBufferDesc(Sspi.SECBUFFER_TOKEN, TOKEN_BYTES_MAX);
-        int status = library.InitializeSecurityContext(
-                credentials,
-                reply.isPresent() ? context : null,
-                service,
-                isMutual ? ISC_REQ_MUTUAL_AUTH : 0,
-                0,
-                Sspi.SECURITY_NATIVE_DREP,
-                describe(given),
-                0,
-                context,
-                output,
-                new IntByReference(),
-                new Sspi.TimeStamp());
-        // The memory of the buffers would be freed with them.
-        Reference.reachabilityFence(given);
+        int status;
+        try {
+            status = library.InitializeSecurityContext(
+                    credentials,
+                    reply.isPresent() ? context : null,
+                    service,
+                    isMutual ? ISC_REQ_MUTUAL_AUTH : 0,
+                    0,
+                    Sspi.SECURITY_NATIVE_DREP,
+                    describe(given),
+                    0,
+                    context,
+                    output,
+                    new IntByReference(),
+                    new Sspi.TimeStamp());
+        } finally {
+            // The memory of the buffers would be freed with them.
+            Reference.reachabilityFence(given);
+        }
         if (status != DONE && status != CONTINUE_NEEDED) {
             throw failure(status);
         }

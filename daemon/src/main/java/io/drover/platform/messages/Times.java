@@ -9,6 +9,9 @@ public final class Times {
     /** Longer than any real duration, yet short enough to sum in nanoseconds without overflow. */
     private static final long MOST_SECONDS = Duration.ofDays(3660).toSeconds();
 
+    private static final Instant FIRST = Instant.parse("0001-01-01T00:00:00Z");
+    private static final Instant LAST = Instant.parse("9999-12-31T23:59:59.999999999Z");
+
     private Times() {}
 
     public static Timestamp toProto(Instant instant) {
@@ -20,6 +23,14 @@ public final class Times {
 
     public static Instant fromProto(Timestamp timestamp) {
         return Instant.ofEpochSecond(timestamp.getSeconds(), timestamp.getNanos());
+    }
+
+    /** Whether a timestamp is within the range that protobuf defines: the years 1 to 9999. */
+    public static boolean isValid(Timestamp timestamp) {
+        return timestamp.getSeconds() >= FIRST.getEpochSecond()
+                && timestamp.getSeconds() <= LAST.getEpochSecond()
+                && timestamp.getNanos() >= 0
+                && timestamp.getNanos() <= LAST.getNano();
     }
 
     /** Encodes a duration. In protobuf, seconds and nanoseconds have the same sign. */

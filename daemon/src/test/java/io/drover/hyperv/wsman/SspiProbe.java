@@ -128,10 +128,10 @@ public final class SspiProbe implements SecurityLibrary {
             ByteBuffer header = ByteBuffer.wrap(bindings.get()).order(ByteOrder.LITTLE_ENDIAN);
             byte[] data = Arrays.copyOfRange(bindings.get(), header.getInt(28), header.getInt(28) + header.getInt(24));
             data[data.length - 1] ^= (byte) (binding == Binding.OF_ANOTHER_SERVER ? 1 : 0);
-            context.setChannelBinding(
-                    (ChannelBinding) Class.forName("sun.security.jgss.krb5.internal.TlsChannelBindingImpl")
-                            .getConstructor(byte[].class)
-                            .newInstance((Object) data));
+            context.setChannelBinding(Class.forName("sun.security.jgss.krb5.internal.TlsChannelBindingImpl")
+                    .asSubclass(ChannelBinding.class)
+                    .getConstructor(byte[].class)
+                    .newInstance((Object) data));
         }
     }
 

@@ -1,15 +1,15 @@
 package io.drover.proto.client;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.stream.Stream;
 import com.google.protobuf.Timestamp;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.Severity;
 import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * The filters of a {@link ListEventsRequest}. Agents apply them. Clients need them for {@code WatchEvents}, and for the
@@ -25,7 +25,9 @@ public final class EventFilter implements Predicate<Event> {
 
     public EventFilter(ListEventsRequest request) {
         this.request = request;
-        this.words = Stream.of(request.getWords().toLowerCase(Locale.ROOT).split(" ", -1)).filter(word -> !word.isEmpty()).toList();
+        this.words = Stream.of(request.getWords().toLowerCase(Locale.ROOT).split(" ", -1))
+                .filter(word -> !word.isEmpty())
+                .toList();
         // An address has dots too, but no domain.
         String host = request.getNode().replaceFirst("\\.[^0-9].*", "");
         this.node =
@@ -53,7 +55,8 @@ public final class EventFilter implements Predicate<Event> {
     }
 
     private boolean hasWords(Event event) {
-        String text = String.join(" ", event.getSubject(), event.getText(), event.getActor()).toLowerCase(Locale.ROOT);
+        String text = String.join(" ", event.getSubject(), event.getText(), event.getActor())
+                .toLowerCase(Locale.ROOT);
         return words.stream().allMatch(text::contains);
     }
 
