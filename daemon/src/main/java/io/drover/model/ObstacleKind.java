@@ -74,7 +74,7 @@ public enum ObstacleKind implements Labelled {
     DISARMED,
     /** No quorum would be left without the host. */
     NO_QUORUM,
-    /** A rule keeps the VM with one that has no host. The cause is that VM. */
+    /** A rule ties the VM to one that has no host. The cause is that VM. */
     PARTNER_WAITS,
     /** Another VM may take the room. The cause is that VM. */
     ROOM_CONTESTED,

@@ -442,7 +442,7 @@ public final class Obstacles {
         return of(
                         ObstacleKind.PARTNER_WAITS,
                         partner.value(),
-                        "a rule keeps it with " + partner + ", which has no host",
+                        "a rule ties it to " + partner + ", which has no host",
                         "drover vm explain " + partner.argument())
                 .holding(vm);
     }

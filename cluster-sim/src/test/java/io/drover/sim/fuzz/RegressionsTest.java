@@ -39,6 +39,13 @@ class RegressionsTest {
 
     static final Map<String, PlantedMistake> WITHOUT_FIX = Map.ofEntries(
             Map.entry(
+                    "rival-for-the-rack-starts-first.yaml",
+                    new PlantedMistake(
+                            "only rules that keep VMs together tie them",
+                            "engine.placement.Affinity",
+                            "wideRules(vm).stream().filter(AffinityRule::enforced)",
+                            "wideRules(vm).stream().filter(rule -> rule.kind() == AffinityRule.Kind.TOGETHER)")),
+            Map.entry(
                     "saved-vm-runs-again-while-its-host-shuts-down.yaml",
                     new PlantedMistake(
                             "a drain never looks again at a VM that it has passed over",
@@ -57,7 +64,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "only partners on one host count",
                             "engine.coordinator.status.Validation",
-                            "keptWith(vm.id())",
+                            "tiedTo(vm.id())",
                             "group(vm.id()).stream()")),
             Map.entry(
                     "answer-to-a-join-comes-late.yaml",

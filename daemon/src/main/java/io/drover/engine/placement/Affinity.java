@@ -123,13 +123,14 @@ public final class Affinity {
         return found == null ? Collections.unmodifiableSortedSet(new TreeSet<>(Set.of(vm))) : found;
     }
 
-    /** Returns the VMs that must share a node, a rack or a site with a VM, including the VM itself. */
-    public Stream<VmId> keptWith(VmId vm) {
+    /**
+     * Returns the VMs that must share a VM's node, or must be in or out of its rack or site, and the VM itself. Once
+     * the VM is off, these may start on nodes that were closed to them.
+     */
+    public Stream<VmId> tiedTo(VmId vm) {
         return Stream.concat(
                 group(vm).stream(),
-                wideRules(vm).stream()
-                        .filter(rule -> rule.enforced() && rule.kind() == AffinityRule.Kind.TOGETHER)
-                        .flatMap(rule -> rule.vms().stream()));
+                wideRules(vm).stream().filter(AffinityRule::enforced).flatMap(rule -> rule.vms().stream()));
     }
 
     /** Whether the VM must share a node with another. */

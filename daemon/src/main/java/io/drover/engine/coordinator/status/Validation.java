@@ -176,10 +176,10 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .or(() -> FailoverRules.setback(view, vm).map(Outlook::forbidden));
     }
 
-    /** The loss may let that partner start first, in a place without room for both. */
+    /** The loss may let that partner start first, in a place that leaves none for the VM. */
     private static Optional<Outlook> waitingPartner(Round round, VmRecord vm) {
         return round.affinity()
-                .keptWith(vm.id())
+                .tiedTo(vm.id())
                 .flatMap(name -> round.vm(name).stream())
                 .filter(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other))
                 .findFirst()
