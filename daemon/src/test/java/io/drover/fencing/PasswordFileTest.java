@@ -21,7 +21,7 @@ class PasswordFileTest {
     Path folder;
 
     @ParameterizedTest
-    @ValueSource(strings = {"s3cret", "s3cret\n", "s3cret\r\n"})
+    @ValueSource(strings = {"s3cret", "s3cret\n", "s3cret\r\n", "s3cret\n  \n"})
     void onlyLineIsThePassword(String content) throws IOException {
         assertThat(new PasswordFile(write(content), ANY).read().reveal()).isEqualTo("s3cret");
     }

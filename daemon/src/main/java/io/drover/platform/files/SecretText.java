@@ -33,8 +33,8 @@ public final class SecretText {
         try (InputStream in = Files.newInputStream(file)) {
             bytes = in.readNBytes(BYTES_MAX + 1);
         }
-        // Editors and shells add line breaks at the end, which are never part of a secret.
-        String line = YamlText.decode(bytes).replaceFirst("[\\r\\n]+\\z", "");
+        // Editors and shells add blank lines at the end, which are never part of a secret.
+        String line = YamlText.decode(bytes).replaceFirst("[\\r\\n][\\r\\n \\t]*\\z", "");
         if (line.matches(ENCRYPTED)) {
             throw new NoSecretException(
                     "is encrypted by PowerShell (expected: the secret as plain text, from Set-Content)");
