@@ -96,7 +96,7 @@ class IrreversibleTest {
 
     @Test
     void theManualNamesAllGrounds() throws IOException {
-        String manual = Files.readString(Path.of("../docs/operate.md"));
+        String manual = Files.readString(Path.of("../docs/leases.md"));
 
         assertThat(Grounds.values()).allSatisfy(grounds -> assertThat(manual).contains("`" + grounds.label() + "`"));
     }

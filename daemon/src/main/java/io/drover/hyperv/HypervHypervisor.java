@@ -56,6 +56,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -182,7 +183,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.definitions = new Definitions(calls);
         this.endings = new Endings(calls);
         this.capacity = new Capacity(calls);
-        this.inspection = new HostInspection(calls, inventory, endings, wanted);
+        this.inspection = new HostInspection(calls, inventory, endings, wanted, InstantSource.system());
         this.diskReach = new DiskReach(calls);
         this.switchHealth = new SwitchHealth(calls, inventory);
         this.migration =

@@ -12,6 +12,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.HostFinding;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.LocalDate;
 import java.time.ZoneOffset;
 import java.util.ArrayList;
@@ -31,17 +32,24 @@ public final class HostInspection {
     private final Inventory inventory;
     private final Endings endings;
     private final Optional<WantedSettings> wanted;
+    private final InstantSource clock;
 
     /**
      * Creates an inspection of one host.
      *
      * @param wanted the desired migration settings; empty if unspecified
      */
-    public HostInspection(HostCalls calls, Inventory inventory, Endings endings, Optional<WantedSettings> wanted) {
+    public HostInspection(
+            HostCalls calls,
+            Inventory inventory,
+            Endings endings,
+            Optional<WantedSettings> wanted,
+            InstantSource clock) {
         this.calls = calls;
         this.inventory = inventory;
         this.endings = endings;
         this.wanted = wanted;
+        this.clock = clock;
     }
 
     /** Reports deviations from the desired settings and clustered VMs that would start automatically. */
@@ -58,7 +66,9 @@ public final class HostInspection {
         findings.addAll(putRight(AutomaticAction.START, settled));
         findings.addAll(recoveryActions(
                 settled.stream().filter(HostInspection::mayBeRecovered).toList()));
-        calls.certificateEnd().flatMap(end -> ofCertificate(end, Instant.now())).ifPresent(findings::add);
+        calls.certificateEnd()
+                .flatMap(end -> ofCertificate(end, clock.instant()))
+                .ifPresent(findings::add);
         return findings;
     }
 
