@@ -1,6 +1,9 @@
 package io.drover.sim.scenario;
 
+import io.drover.api.StatusResponses;
+import io.drover.api.maintenance.Sights;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.maintenance.Chore;
 import io.drover.engine.maintenance.ClusterSight;
@@ -19,7 +22,6 @@ import io.drover.model.OperationState;
 import io.drover.node.maintenance.StepRequest;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.kernel.Kernel;
-import io.drover.sim.shell.AgentUpdates;
 import io.drover.sim.shell.OperatorConsole;
 import io.drover.sim.shell.SimCluster;
 import java.util.List;
@@ -158,7 +160,7 @@ final class MaintenanceNight {
     }
 
     private ClusterSight sight() {
-        return view().map(AgentUpdates::sightOf).orElse(new ClusterSight.Unseen(NOBODY));
+        return view().map(MaintenanceNight::sightOf).orElse(new ClusterSight.Unseen(NOBODY));
     }
 
     private Optional<ClusterView> view() {
@@ -178,5 +180,12 @@ final class MaintenanceNight {
 
     private void note(String text) {
         cluster.world().journal().note("  maintenance: " + text);
+    }
+
+    /** Goes through the status, as the command and the agent do. */
+    static ClusterSight sightOf(ClusterView view) {
+        return Sights.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
+                .setCoordinator("somebody")
+                .build());
     }
 }

@@ -49,6 +49,7 @@ public final class Stage {
         this.world = cluster.world();
         this.ambushes = new Ambushes(cluster, this::perform);
         this.hosts = new HostTroubles(cluster);
+        cluster.updates().seeBy(MaintenanceNight::sightOf);
     }
 
     /** Returns the command outcomes in the order they arrived. */

@@ -1,8 +1,5 @@
 package io.drover.sim.shell;
 
-import io.drover.api.StatusResponses;
-import io.drover.api.maintenance.Sights;
-import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.maintenance.Chore;
 import io.drover.engine.maintenance.ClusterSight;
@@ -22,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /** Connects an agent's part in maintenance runs to the simulated host and network. */
-public final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands {
+final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands {
     private static final Duration UPDATE = Duration.ofSeconds(3);
     private static final Duration CALL = Duration.ofSeconds(10);
 
@@ -43,17 +40,10 @@ public final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.C
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), this, log)::settingsAre);
     }
 
-    /** Goes through the status, as the command and the agent do. */
-    public static ClusterSight sightOf(ClusterView view) {
-        return Sights.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
-                .setCoordinator("somebody")
-                .build());
-    }
-
     @Override
     public CompletionStage<ClusterSight> sight(ClusterView view) {
         cluster.disturb();
-        return CompletableFuture.completedStage(sightOf(view));
+        return CompletableFuture.completedStage(cluster.updates().sightOf(view));
     }
 
     @Override
