@@ -463,7 +463,7 @@ Test-Case 'on request, the agent may update and reboot its own host' {
     $null = Install @{ Start = $true }
     $null = Read-Change
     $null = Install @{ WindowsUpdate = $true }
-    Assert-Like (Read-Change) 'stop drover-agent; start drover-agent*'
+    Assert-Like (Read-Change) '*; stop drover-agent; start drover-agent*'
     $null = Install @{ WindowsUpdate = $true }
     Assert-Equal @((Read-Change) -like 'st*').Count '0'
     $command = "powershell.exe, -NoProfile, -NonInteractive, -File, '$data/Update-DroverHost.ps1', -Here"
