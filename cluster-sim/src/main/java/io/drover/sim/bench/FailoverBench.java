@@ -21,6 +21,8 @@ import io.drover.sim.lab.GuestLedger;
 import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.LabSetup;
 import io.drover.sim.lab.Waits;
+import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -278,6 +280,8 @@ final class FailoverBench extends Bench {
             lab.addGuest(spec, "node1", DesiredState.DESIRED_STATE_RUNNING);
         }
         awaitAll(lab);
+        // A cluster that has just started fences nobody for two leases, and nothing signals the end of that.
+        Waits.pass(LeaseTerms.DEFAULTS.withBlip(blip).duration().multipliedBy(2));
     }
 
     private List<String> names() {
@@ -338,16 +342,29 @@ final class FailoverBench extends Bench {
                         .orElseThrow();
         for (VmStatus vm : status.getVmsList()) {
             if (!vm.getNode().equals(dies)) {
-                var unused = lab.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
-                        .setContext(LabCluster.context())
-                        .setVm(vm.getName())
-                        .setTarget(dies)
-                        .build()));
+                Waits.until(dies + " takes " + vm.getName(), LOOK, LIMIT, () -> beginsMove(lab, vm.getName(), dies));
             }
         }
         lab.awaitStatus("all guests run on " + dies, now -> on(now, dies) == vms);
         awaitAll(lab);
         return dies;
+    }
+
+    /** A host that is back takes no VMs while its fencing device may still switch it off. */
+    private static boolean beginsMove(LabCluster lab, String vm, String target) {
+        try {
+            var unused = lab.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
+                    .setContext(LabCluster.context())
+                    .setVm(vm)
+                    .setTarget(target)
+                    .build()));
+            return true;
+        } catch (StatusRuntimeException e) {
+            if (e.getStatus().getCode() != Status.Code.FAILED_PRECONDITION) {
+                throw e;
+            }
+            return false;
+        }
     }
 
     private static long on(GetStatusResponse status, String node) {
