@@ -133,7 +133,10 @@ class UpgradeLabTest {
     private String backup() throws IOException {
         Path file = lab.root().resolve("cluster.backup");
         succeeds(NEW, "backup", file.toString());
-        return Files.readString(file);
+        // An upgraded cluster keeps its behaviour where a new one has another default, and its backup then says so.
+        return Files.readString(file)
+                .replace("settings {\n  key: \"health.emptyOnFault\"\n  value: \"false\"\n}\n", "")
+                .replaceFirst(", checksum \\p{XDigit}+", "");
     }
 
     private void succeeds(Map<String, String> version, String... arguments) {
