@@ -239,6 +239,11 @@ public final class Voters {
         return view.findings().votersOnDisk().getOrDefault(voter, 1L) == 0 && !isAdded(voter, view.voters());
     }
 
+    /** Returns whether a voter is known to have its saved state, or is new to the set and needs none. */
+    public static boolean canVote(NodeId voter, ClusterView view) {
+        return view.findings().votersOnDisk().getOrDefault(voter, 0L) > 0 || isAdded(voter, view.voters());
+    }
+
     /** Returns whether the current set added this voter and it has not confirmed having the set on disk. */
     static boolean isAddedUntold(NodeId voter, ClusterView view) {
         return isAdded(voter, view.voters()) && !hasOnDisk(voter, view);

@@ -139,7 +139,7 @@ public record QuorumView(
         long servers = rest.stream().filter(node -> ensembleSize(node) > 0).count();
         List<NodeId> voters = rest.stream()
                 .map(NodeView::id)
-                .filter(node -> view.voters().members().contains(node) && !Voters.isLost(node, view))
+                .filter(node -> view.voters().members().contains(node) && Voters.canVote(node, view))
                 .toList();
         // A removal that is under way may be stored just before the loss is noticed.
         List<NodeId> staying = Voters.staying(view);

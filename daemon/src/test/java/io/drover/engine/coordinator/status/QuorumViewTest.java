@@ -7,7 +7,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FindingsBuilder;
 import io.drover.model.NodeId;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
@@ -38,7 +37,19 @@ class QuorumViewTest {
 
     @Test
     void aVoterThatHasLostItsDataIsNoSpare() {
-        findings.votersOnDisk(new TreeMap<>(Map.of(HV3, 0L)));
+        TreeMap<NodeId, Long> onDisk = new TreeMap<>(view.findings().votersOnDisk());
+        onDisk.put(HV3, 0L);
+        findings.votersOnDisk(onDisk);
+
+        assertThat(survivesTheLossOfHv1()).isFalse();
+    }
+
+    @Test
+    void aVoterThatHasNotSaidWhetherItHasItsDataIsNoSpare() {
+        TreeMap<NodeId, Long> onDisk = new TreeMap<>(view.findings().votersOnDisk());
+        onDisk.remove(HV3);
+        findings.votersOnDisk(onDisk);
+
         assertThat(survivesTheLossOfHv1()).isFalse();
     }
 
