@@ -1,8 +1,10 @@
 package io.drover.sim.checks;
 
+import io.drover.coordination.RecordKey;
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.VoterSet;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
@@ -29,6 +31,9 @@ final class OnlyWithLease extends Invariant {
 
         /** When it was last seen held, in virtual time; negative if never. */
         private long heldAt = -1;
+
+        /** When the last promise of each other voter ends, in virtual time. */
+        private final Map<NodeId, Long> promisedUntil = new HashMap<>();
     }
 
     OnlyWithLease(SimCluster cluster, Executions executions, Judgements judgements) {
@@ -36,6 +41,14 @@ final class OnlyWithLease extends Invariant {
         this.executions = executions;
         this.killTime =
                 cluster.terms().killTime().plus(cluster.terms().granularity()).toNanos();
+        cluster.network()
+                .onGrant(grant -> leaseOf(grant.node())
+                        .promisedUntil
+                        .put(grant.voter(), grant.askedAt() + grant.length().toNanos()));
+    }
+
+    private Lease leaseOf(NodeId node) {
+        return leases.computeIfAbsent(node, unused -> new Lease());
     }
 
     @Override
@@ -86,14 +99,24 @@ final class OnlyWithLease extends Invariant {
     }
 
     /**
-     * Returns whether a slow host is still within its last promise and the kill time. It sets its own deadline before
-     * that, and may overrun it if its voters have not granted a longer lease.
+     * Returns whether a slow host is still within its promises and the kill time. It sets its own deadline before they
+     * end, so that a turn-off that takes longer than the kill time is over when the other hosts have waited for it.
      */
     private boolean isEarly(Machine machine, long now) {
         Lease lease = leases.get(machine.id());
         return machine.hypervisor().calls().isSlowToStop()
                 && lease != null
-                && now - lease.renewedAt <= cluster.terms().duration().toNanos() + killTime;
+                && (now - lease.renewedAt <= cluster.terms().duration().toNanos() + killTime
+                        || isPromised(machine.id(), lease, now - killTime));
+    }
+
+    /** Returns whether a node's own vote, if it has one, and the promises of other voters are a majority at a time. */
+    private boolean isPromised(NodeId node, Lease lease, long time) {
+        VoterSet voters = cluster.world().ensemble().truth(RecordKey.VOTERS).orElse(VoterSet.NONE);
+        long others = voters.members().stream()
+                .filter(voter -> lease.promisedUntil.getOrDefault(voter, Long.MIN_VALUE) >= time)
+                .count();
+        return others > 0 && others + (voters.members().contains(node) ? 1 : 0) >= voters.majority();
     }
 
     /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
@@ -116,7 +139,7 @@ final class OnlyWithLease extends Invariant {
         }
         long killAt = deadlines.get().killAt();
         long now = cluster.world().kernel().now();
-        Lease lease = leases.computeIfAbsent(machine.id(), unused -> new Lease());
+        Lease lease = leaseOf(machine.id());
         if (killAt > lease.endsAt) {
             lease.renewedAt = now;
         }

@@ -1,6 +1,7 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.NodeOrders;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.GuestReport;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
@@ -83,7 +84,8 @@ final class AgentCalls implements VoterCalls, ReportLine {
                         (Renewed renewed) -> {
                             Renewed taken = sabotaged(renewed);
                             if (taken.granted()) {
-                                cluster.network().granted(self, address, request.votersVersion(), askedAt);
+                                cluster.network()
+                                        .granted(self, address, request.votersVersion(), askedAt, taken.promised());
                             }
                             answer.complete(taken);
                         });

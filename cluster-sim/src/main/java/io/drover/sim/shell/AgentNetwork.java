@@ -3,6 +3,8 @@ package io.drover.sim.shell;
 import io.drover.model.NodeId;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Network;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -24,7 +26,7 @@ public final class AgentNetwork {
     private final Set<RenewalWay> astray = new HashSet<>();
 
     private boolean isInstant;
-    private Consumer<Grant> onGrant = grant -> {};
+    private final List<Consumer<Grant>> grantListeners = new ArrayList<>();
     private final SimCluster cluster;
 
     private record RenewalWay(NodeId node, String address) {}
@@ -39,20 +41,22 @@ public final class AgentNetwork {
      *
      * @param votersVersion the voter set by which the node counted when it asked
      * @param askedAt when it asked, in virtual nanoseconds
+     * @param length for how long the voter has promised
      */
-    public record Grant(NodeId node, NodeId voter, long votersVersion, long askedAt) {}
+    public record Grant(NodeId node, NodeId voter, long votersVersion, long askedAt, Duration length) {}
 
     AgentNetwork(SimCluster cluster) {
         this.cluster = cluster;
     }
 
-    /** Sets the listener for promises, replacing the previous one. */
+    /** Adds a listener for promises. */
     public void onGrant(Consumer<Grant> listener) {
-        onGrant = listener;
+        grantListeners.add(listener);
     }
 
-    void granted(NodeId node, String address, long votersVersion, long askedAt) {
-        onGrant.accept(new Grant(node, nodeAt(address).orElseThrow(), votersVersion, askedAt));
+    void granted(NodeId node, String address, long votersVersion, long askedAt, Duration length) {
+        Grant grant = new Grant(node, nodeAt(address).orElseThrow(), votersVersion, askedAt, length);
+        grantListeners.forEach(listener -> listener.accept(grant));
     }
 
     void add(NodeId node) {

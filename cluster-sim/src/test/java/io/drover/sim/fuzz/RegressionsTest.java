@@ -340,6 +340,13 @@ class RegressionsTest {
                             "agent.stopReadAt(vm)",
                             "java.util.Optional.<Long>empty()")),
             Map.entry(
+                    "slow-host-within-its-longer-promise.yaml",
+                    new PlantedMistake(
+                            "every promise has the usual length",
+                            "sim.checks.OnlyWithLease",
+                            "isPromised(machine.id(), lease, now - killTime)",
+                            "false")),
+            Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(
                             "every host turns a late guest off equally fast",
