@@ -134,6 +134,9 @@ final class RecoveryCheck {
             }
             cluster.runUntil(storedAt.getAsLong() + REST, checks::isBroken);
         }
+        if (!cluster.world().machines().stream().allMatch(Machine::isPowered)) {
+            return withOperator();
+        }
         return LivenessCheck.objection(cluster)
                 .or(() -> new Seating(cluster).mendableRule())
                 .map(text -> new Violation(HEALTHY, kernel.now(), "at rest, " + text));

@@ -89,11 +89,12 @@ public final class Stage {
         }
     }
 
-    /** An operator gives the identifier of a VM that has a namesake, or that is to be registered from its files. */
+    /** An operator gives the identifier of a VM that has a namesake, or that no living host has: the API asks for it. */
     private Act.Add importing(Act.Add add) {
         VmId vm = add.spec().id();
         boolean isImported = world.hasRegistrations()
                 && world.machines().stream()
+                        .filter(Machine::isUp)
                         .allMatch(host -> host.hypervisor().state(vm).isEmpty());
         VmSpec spec = isImported || world.outsider().bystanders().hasNamesake(vm)
                 ? add.spec().withHypervisorId(SimDefinitions.identifierOf(vm))

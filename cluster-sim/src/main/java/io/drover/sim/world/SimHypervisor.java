@@ -165,7 +165,7 @@ public final class SimHypervisor {
      */
     public void start(Program caller, VmSpec vm, long decidedAt, Done done) {
         calls.call(caller, calls.startTime(), counting(vm.id(), done), () -> {
-            Optional<HypervisorException> failed = startNow(vm, calls.isLate(decidedAt));
+            Optional<HypervisorException> failed = startNow(takeovers.found(vm), calls.isLate(decidedAt));
             if (failed.filter(why -> why.kind() == Kind.STORAGE_LOCKED).isPresent() && machine.reachesStorage()) {
                 world.storage().request(vm.id());
             }

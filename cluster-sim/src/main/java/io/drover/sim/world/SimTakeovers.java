@@ -97,6 +97,15 @@ public final class SimTakeovers {
         return files().keptFor(vm, host.kernel.now()).isPresent();
     }
 
+    /** Completes a VM whose record names no definition: with this host's own, or the one that a search ends at. */
+    VmSpec found(VmSpec vm) {
+        if (!host.world.hasRegistrations() || !vm.definition().isEmpty()) {
+            return vm;
+        }
+        Guest guest = host.guest(vm.id());
+        return vm.withDefinition(guest != null ? guest.spec.definition() : files().latest(SimDefinitions.pathOf(vm)));
+    }
+
     Optional<HypervisorException> refusalToStart(VmSpec vm) {
         if (!host.world.hasRegistrations()) {
             return Optional.empty();
