@@ -27,13 +27,13 @@ class PasswordFileTest {
     }
 
     @Test
-    void passwordMayHaveSpacesAndAnyLetters() throws IOException {
-        assertThat(new PasswordFile(write(" pä ss=\"'$ \n"), ANY).read().reveal())
-                .isEqualTo(" pä ss=\"'$ ");
+    void passwordMayHaveSpacesTabsAndAnyLetters() throws IOException {
+        assertThat(new PasswordFile(write(" pä\tss=\"'$ \n"), ANY).read().reveal())
+                .isEqualTo(" pä\tss=\"'$ ");
     }
 
     @ParameterizedTest(name = "[{index}]")
-    @ValueSource(strings = {"s3cret\naction=on", "s3\tcret", "s3\0cret", "s3\rcret"})
+    @ValueSource(strings = {"s3cret\naction=on", "s3\0cret", "s3\rcret"})
     void anythingElseThanOneLineIsRefusedWithoutBeingShown(String content) throws IOException {
         Path file = write(content);
 

@@ -38,11 +38,15 @@ public final class SecretText {
         if (line.matches(ENCRYPTED)) {
             throw new NoSecretException(
                     "is encrypted by PowerShell (expected: the secret as plain text, from Set-Content)");
-        } else if (bytes.length > BYTES_MAX
-                || line.chars().anyMatch(each -> Character.isISOControl(each) || each == '\ufffd')) {
+        } else if (bytes.length > BYTES_MAX || line.chars().anyMatch(SecretText::isNoText)) {
             throw new NoSecretException("is not one line of text (expected: the secret, in at most " + BYTES_MAX
                     + " bytes of UTF-8 or UTF-16)");
         }
         return line;
+    }
+
+    /** A tab may be part of a password. The replacement character stands for bytes that could not be decoded. */
+    private static boolean isNoText(int character) {
+        return (Character.isISOControl(character) && character != '\t') || character == '\ufffd';
     }
 }
