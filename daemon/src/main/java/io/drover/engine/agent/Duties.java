@@ -75,7 +75,7 @@ public final class Duties {
             // after the claim.
             return guest.state().equals(Optional.of(GuestState.SAVED)) && !guest.isLastHere()
                     ? Optional.of(new Duty.Forget())
-                    : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "is taken on by " + self));
+                    : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "is accepted by " + self));
         } else if (record.phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)) {
             return placedHere(record, placed, guest, settings, now);

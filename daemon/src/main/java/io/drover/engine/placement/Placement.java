@@ -122,7 +122,8 @@ public final class Placement {
         }
         boolean preferred =
                 party.movers().stream().anyMatch(vm -> vm.preferredOwners().contains(host.id()));
-        return (preferred ? "a preferred owner, " : "") + "best of " + candidates + ", "
-                + ByteCount.text(host.memoryFree()) + " free";
+        String rank = candidates == 1 ? "the only host that fits" : "the best of " + candidates + " hosts that fit";
+        return (preferred ? "a preferred owner, " : "") + rank + ", with " + ByteCount.text(host.memoryFree())
+                + " free";
     }
 }

@@ -119,7 +119,7 @@ class DutiesTest extends DutiesFixture {
         assertThat(claim.next().phase()).isEqualTo(new Phase.Placed(SELF, INCARNATION));
         assertThat(claim.next().generation()).isEqualTo(3);
         assertThat(claim.next().revision()).isEqualTo(10);
-        assertThat(claim.why()).isEqualTo("is taken on by hv1");
+        assertThat(claim.why()).isEqualTo("is accepted by hv1");
     }
 
     @Test

@@ -39,7 +39,7 @@ class NodeEventsTest extends NodeCoreFixture {
 
         assertThat(events())
                 .containsExactly(
-                        "INFO is taken on by hv1",
+                        "INFO is accepted by hv1",
                         "INFO starts on hv1",
                         "WARNING is paused because the lease is expiring on hv1");
     }

@@ -36,7 +36,9 @@ class VmRequestsTest {
         cluster.ticks(2);
 
         assertThat(cluster.host("hv3").guest("vm3")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("vm3 is added and given to hv3 (best of 3, 64 GiB free): maintenance");
+        assertThat(cluster.told())
+                .contains(
+                        "vm3 is added and given to hv3 (the best of 3 hosts that fit, with 64 GiB free): maintenance");
     }
 
     @Test
@@ -178,7 +180,8 @@ class VmRequestsTest {
         assertThat(cluster.step(move, "vm1").state()).isEqualTo(StepState.RUNNING);
         assertThat(cluster.end(move).message()).isEqualTo("1 of 1 moved");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv3");
-        assertThat(cluster.told()).contains("vm1 moves live from hv1 to hv3 (best of 2, 64 GiB free)");
+        assertThat(cluster.told())
+                .contains("vm1 moves live from hv1 to hv3 (the best of 2 hosts that fit, with 64 GiB free)");
     }
 
     @Test

@@ -41,7 +41,9 @@ class PowerTest {
         assertThat(ended.message()).isEqualTo("it runs");
         assertThat(ended.steps().get(0).message()).isEqualTo("runs on hv2");
         assertThat(cluster.host("hv2").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (best of 2, 64 GiB free): maintenance");
+        assertThat(cluster.told())
+                .contains(
+                        "vm1 is started as requested on hv2 (the best of 2 hosts that fit, with 64 GiB free): maintenance");
     }
 
     @Test
