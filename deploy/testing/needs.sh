@@ -80,6 +80,10 @@ needs_of_classes() { # CLASS,...
     ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
     ! grep -q DatabaseLab "${files[@]}" || needs_linux_guest
     ! grep -q SharePath "${files[@]}" || needs bindfs bindfs
+    if grep -q check-page "${files[@]}"; then
+        needs_node
+        needs chromium chromium
+    fi
     if [[ ${files[*]} == */MonitoringLabTest.java* ]]; then
         needs prometheus prometheus
         wants_powershell=1

@@ -112,6 +112,11 @@ final class LabNode {
         return site;
     }
 
+    /** Returns the address of the agent's web page. */
+    String pageAddress() {
+        return site.address() + ":" + http;
+    }
+
     /** Returns the address of the agent's operator API. */
     String address() {
         return site.address() + ":" + grpc;

@@ -7,6 +7,7 @@ import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.StartMaintenanceRequest;
 import io.drover.sim.client.DatabaseClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -72,10 +73,10 @@ class PatchNightLabTest {
     }
 
     @Test
-    void theClusterRebootsAllItsHostsAndNoConnectionBreaks() throws Exception {
+    void aNightBegunInABrowserRebootsAllHostsAndNoConnectionBreaks() throws Exception {
         int broken = ofShared.tally().connectionsBroken();
         List<String> homes = homes();
-        WorkedHosts hosts = start("node1", "node2", "node3");
+        WorkedHosts hosts = startInBrowser();
 
         for (String node : lab.cluster().nodes()) {
             hosts.patch(host(node));
@@ -119,13 +120,30 @@ class PatchNightLabTest {
         assertThat(ofShared.tally().connectionsBroken()).isGreaterThan(broken);
     }
 
-    private WorkedHosts start(String... nodes) throws IOException {
+    /** The browser runs on node1, because a page without TLS takes changes only from its own host. It is then closed. */
+    private WorkedHosts startInBrowser() throws IOException, InterruptedException {
+        WorkedHosts hosts = freshHosts();
+        String page = "http://" + host("node1").pageAddress() + "/";
+        Process browser = new ProcessBuilder("../deploy/check-page", "--night", lab.namespace("node1"), page)
+                .redirectErrorStream(true)
+                .start();
+        String said = new String(browser.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(browser.waitFor()).as(said).isZero();
+        return hosts;
+    }
+
+    private WorkedHosts freshHosts() throws IOException {
         WorkedHosts hosts = new WorkedHosts(root);
         hosts.forget();
+        return hosts;
+    }
+
+    private WorkedHosts start(String node) throws IOException {
+        WorkedHosts hosts = freshHosts();
         var unused = lab.cluster()
                 .ask(stub -> stub.startMaintenance(StartMaintenanceRequest.newBuilder()
                         .setContext(LabCluster.context())
-                        .addAllNodes(List.of(nodes))
+                        .addNodes(node)
                         .build()));
         return hosts;
     }
