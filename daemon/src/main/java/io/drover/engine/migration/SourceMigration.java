@@ -136,7 +136,7 @@ public final class SourceMigration extends MigrationSide {
         } else if (event instanceof MigrationEvent.GuestDeparted departed) {
             departed(departed.hypervisorTime(), departed.bytes());
         } else if (event instanceof MigrationEvent.GuestStayed stayed) {
-            stayed(stayed.reason());
+            stayed("the transfer to node " + attempt.migrating().target() + " failed: " + stayed.reason());
         } else if (event instanceof MigrationEvent.Unclear unclear) {
             look(unclear.reason());
         } else if (event instanceof MigrationEvent.ResumedAtTarget) {

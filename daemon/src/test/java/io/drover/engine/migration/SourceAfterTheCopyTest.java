@@ -45,7 +45,7 @@ class SourceAfterTheCopyTest {
         Source source = Source.sending().on(new MigrationEvent.GuestStayed(false, "no route"));
         source.on(new MigrationEvent.CommitLost("unknown"));
         source.on(new MigrationEvent.RecordSeen(TAKEN_BACK.migrating(new Phase.Migrating(A, 1, C, OPERATION, 2))));
-        assertThat(finished(source).reason()).isEqualTo("no route");
+        assertThat(finished(source).reason()).isEqualTo("the transfer to node b failed: no route");
     }
 
     @Test

@@ -99,7 +99,8 @@ class SourceMigrationTest {
     @Test
     void aGuestThatStayedIsTakenBackAndTheTargetIsTold() {
         Source source = Source.sending().on(new MigrationEvent.GuestStayed(false, "no route"));
-        assertThat(source.last.get(0)).isEqualTo(new MigrationAction.SendSourceFailed("no route"));
+        assertThat(source.last.get(0))
+                .isEqualTo(new MigrationAction.SendSourceFailed("the transfer to node b failed: no route"));
         Source won = won(source);
         assertThat(won.last).singleElement().isInstanceOf(MigrationAction.Finish.class);
     }
