@@ -362,7 +362,11 @@ public final class Obstacles {
     public static String waiting(Obstacle obstacle) {
         String opening = switch (obstacle.kind()) {
             case PARTNER_STAYS -> "waiting for its group: ";
-            case NO_HOST, ROOM_COMING -> "waiting for capacity: ";
+            case NO_HOST ->
+                obstacle.parts().stream().anyMatch(part -> part.kind() == ObstacleKind.NO_MEMORY)
+                        ? "waiting for capacity: "
+                        : "no host can take it: ";
+            case ROOM_COMING -> "waiting for capacity: ";
             case NO_SLOT, LINK_BUSY -> "waiting for a slot: ";
             case UNSOUND_PLAN -> "waiting: the plan is not sound: ";
             default -> "";

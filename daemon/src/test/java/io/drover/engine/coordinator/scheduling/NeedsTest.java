@@ -81,6 +81,15 @@ class NeedsTest {
     }
 
     @Test
+    void aDrainThatLacksADeviceDoesNotBlameCapacity() {
+        cluster.host("hv2").offers(without(Need.FIBRE_CHANNEL));
+        cluster.running(vm(Need.FIBRE_CHANNEL), "hv1").ticks(2);
+
+        assertThat(cluster.end(cluster.begin(Requests.drainTo("hv1", "hv2"))).message())
+                .contains("no host can take it: hv2: has no Fibre Channel");
+    }
+
+    @Test
     void aDrainPassesOverAHostWithAStaleRegistration() {
         cluster.host("hv2").offers(HostAbilities.UNKNOWN.withComputer("HV2")).guest("db", GuestState.OFF, 0);
         cluster.running(vm(), "hv1").ticks(2);
