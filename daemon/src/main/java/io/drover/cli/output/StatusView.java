@@ -1,7 +1,9 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
+import io.drover.model.Fault;
 import io.drover.model.FaultGroup;
+import io.drover.model.FaultKind;
 import io.drover.model.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
@@ -19,14 +21,19 @@ import io.drover.proto.v1.WindowsCluster;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** The cluster at a glance: overall health, current activity, then nodes and VMs. */
 public final class StatusView {
+    private static final Set<FaultKind> OF_A_NODE = EnumSet.of(
+            FaultKind.NODE_DOWN, FaultKind.NODE_QUARANTINED, FaultKind.DRAIN_FAILED, FaultKind.NODE_UNHEALTHY);
+
     private final GetStatusResponse status;
     private final Instant at;
     private final boolean colours;
@@ -42,7 +49,7 @@ public final class StatusView {
     public List<String> lines() {
         List<String> lines = new ArrayList<>(verdict());
         lines.add("");
-        lines.addAll(nodes());
+        lines.addAll(nodes(toldAbove()));
         if (status.getVmsCount() > 0) {
             lines.add("");
             lines.addAll(vms());
@@ -56,6 +63,19 @@ public final class StatusView {
 
     /** Renders one row per node. */
     public List<String> nodes() {
+        return nodes(Set.of());
+    }
+
+    /** Returns the nodes whose message is the text of a problem that the verdict tells in full. */
+    private Set<String> toldAbove() {
+        return FaultGroup.of(FaultMessages.problems(status).toList()).stream()
+                .map(FaultGroup::lead)
+                .filter(lead -> OF_A_NODE.contains(lead.kind()))
+                .map(Fault::subject)
+                .collect(Collectors.toSet());
+    }
+
+    private List<String> nodes(Set<String> toldAbove) {
         Table table = new Table()
                 .column("NODE")
                 .column("STATE")
@@ -81,7 +101,7 @@ public final class StatusView {
                     known
                             ? Quantities.share(node.getMemoryTotal() - node.getMemoryAvailable(), node.getMemoryTotal())
                             : "",
-                    node.getMessage());
+                    toldAbove.contains(node.getName()) ? "see above" : node.getMessage());
         }
         return table.lines(colours);
     }
