@@ -7,7 +7,7 @@ import java.util.regex.Pattern;
  * One problem of a status, or one piece of its news. {@link FaultCatalog} makes them.
  *
  * @param subject the node, VM, share, rule or record; empty for the whole cluster
- * @param nodes the nodes that it affects besides its subject; for a VM, its host
+ * @param nodes the nodes that it affects besides its subject; for a VM, its host, and the one that it went down with
  * @param vms the VMs that it affects besides its subject
  * @param text one sentence, which may change while the fault lasts; only people read it
  */

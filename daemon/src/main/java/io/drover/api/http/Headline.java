@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.Fault;
 import io.drover.model.FaultCatalog;
 import io.drover.model.FaultGroup;
+import io.drover.model.FaultKind;
 import io.drover.model.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
@@ -16,6 +17,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /** Sums a status up for the top of the page: how many VMs are protected, and each cause of trouble once. Pure. */
@@ -60,9 +62,17 @@ final class Headline {
                 .put("remedy", lead.remedy().label())
                 .put("subject", group.isOfEquals() ? "" : lead.subject())
                 .put("toDo", FaultCatalog.toDo(lead))
-                .put("vmCount", vms.size())
-                .put("count", group.others().size() + 1);
+                .put("vmCount", vms.size());
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
-        group.all().limit(DETAILS_MAX).map(Fault::text).forEach(cause.putArray("details")::add);
+        // What keeps VMs down is not folded away.
+        Optional<Fault> waiting = group.all()
+                .filter(problem -> problem.kind() == FaultKind.VM_DOWN)
+                .findFirst();
+        waiting.ifPresent(problem -> cause.put("why", problem.text()));
+        List<Fault> folded = group.all()
+                .filter(problem -> !waiting.equals(Optional.of(problem)))
+                .toList();
+        cause.put("count", folded.size());
+        folded.stream().limit(DETAILS_MAX).map(Fault::text).forEach(cause.putArray("details")::add);
     }
 }

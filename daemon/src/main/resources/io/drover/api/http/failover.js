@@ -10,15 +10,21 @@ const outcome = ({ vms, down }) =>
     ? `${down} of its ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} not back yet`
     : `its ${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} back`;
 
-const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>What happened</a>`;
+export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>What happened</a>`;
 
 function dismiss({ at }) {
   localStorage.setItem(SEEN, at);
   redraw();
 }
 
-export function banner({ failovers: [last] }) {
-  if (!last || localStorage.getItem(SEEN) === last.at) return nothing;
+/** Returns the unfinished failover from a cause's host, if there is one. The cause then tells it, and the banner does not. */
+export const openFailover = ({ failovers }, { kind, subject }) =>
+  kind === "node_down" ? failovers.find(({ node, down }) => down && node === subject) : undefined;
+
+export function banner(snapshot) {
+  const [last] = snapshot.failovers;
+  const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
+  if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
       <p><strong>Failover:</strong> ${last.node} was lost on ${time(last.at)}, and ${outcome(last)}.</p>

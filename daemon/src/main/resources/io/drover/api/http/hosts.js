@@ -5,13 +5,14 @@ import { recent } from "./operations.js";
 import * as actions from "./actions.js";
 
 function chip(vm, isArriving) {
+  const state = vm.state === "Off" && vm.desired === "Running" ? "WaitsToStart" : vm.state;
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
       ? ({ Watched: "only watched", Moved: "not protected" }[vm.care] ?? size(vm.memory))
-      : words(vm.state);
+      : words(state);
   return html`
-    <li class="vm ${mood(vm.state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
+    <li class="vm ${mood(state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
       <a href=${address({ view: "vm", name: vm.name })} title=${vm.name}><b>${vm.name}</b> <small>${note}</small></a>
       ${vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Move of ${vm.name}"></progress>` : nothing}
     </li>`;

@@ -1,6 +1,7 @@
 // The cluster's verdict in one sentence, and each cause of trouble in one line with the button that helps.
 import { html, nothing } from "./lit-html.js";
 import { address, badge, counted, plain, sentence, some, total, withCommand } from "./format.js";
+import { openFailover, story } from "./failover.js";
 import { progress } from "./maintenance.js";
 import * as actions from "./actions.js";
 
@@ -43,8 +44,17 @@ function nextStep({ remedy, toDo, vmCount }, hasButton) {
   return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
 }
 
-function line(cause) {
+/** Returns why the first VM waits, or why a drain has left it. */
+function reason({ kind, subject, why }, { operations }) {
+  const drain = kind === "drain_failed" && operations.find((each) => each.kind === "Drain" && each.node === subject);
+  const left = drain && drain.steps.find((step) => step.state === "Failed");
+  return left ? `${left.vm} stays: ${left.message}` : why;
+}
+
+function line(cause, snapshot) {
   const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
+  const why = reason(cause, snapshot.status);
+  const failover = openFailover(snapshot, cause);
   const buttons = BY_REMEDY[remedy] ?? BY_KIND[kind];
   const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, vmCount)}. ` : "";
   return html`
@@ -52,13 +62,14 @@ function line(cause) {
       <details>
         <summary>
           <span>${badge(isCritical ? "critical" : "warning", isCritical ? "bad" : "warn")} <b>${title}</b></span>
+          ${why ? html`<span class="advice">${plain(why)}.</span>` : nothing}
           <span class="advice">${affected}${nextStep(cause, buttons)}</span>
         </summary>
         ${details.map((text) => html`<p>${withCommand(sentence(plain(text)))}</p>`)}
         ${count > details.length ? html`<p>And ${count - details.length} more.</p>` : nothing}
         ${toDo && buttons ? html`<p>${withCommand("To do: " + toDo)}</p>` : nothing}
       </details>
-      <div class="buttons">${buttons?.(subject, cause)}</div>
+      <div class="buttons">${failover ? story(failover) : nothing} ${buttons?.(subject, cause)}</div>
     </li>`;
 }
 
@@ -93,7 +104,7 @@ export function overview(snapshot) {
       ${
         problems
           ? html`<ul id="problems">
-        ${causes.map(line)} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
+        ${causes.map((cause) => line(cause, snapshot))} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
       </ul>`
           : nothing
       }

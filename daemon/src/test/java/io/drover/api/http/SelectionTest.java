@@ -4,7 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.google.protobuf.Timestamp;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.FaultKind;
+import io.drover.model.NodeId;
 import io.drover.model.VmFailure;
+import io.drover.model.VmId;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmState;
@@ -43,6 +49,22 @@ class SelectionTest {
         assertThat(names(tree, "vms")).hasSize(24 * 24).contains("vm999-39");
         assertThat(tree.path("vms").toString()).isEqualTo("{\"Running\":39999,\"Failed\":1}");
         assertThat(tree.at("/hosted/hv999").asInt()).isEqualTo(40);
+    }
+
+    @Test
+    void whatKeepsTheVmsOfADeadHostDownIsToldOnceAndNotFoldedAway() {
+        GetStatusResponse.Builder status = cluster(2, 1);
+        NodeId dead = new NodeId("hv1");
+        Fault host = FaultCatalog.ofNode(FaultKind.NODE_DOWN, dead, io.drover.model.NodeState.DOWN, "");
+        Fault vm = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("vm1-0"), io.drover.model.VmState.OFF, "it waits")
+                .affecting(List.of(dead), List.of());
+        FaultMessages.setProblems(status, List.of(host, vm));
+
+        JsonNode causes = new Selection("hosts", "", "", 0).of(status.build()).path("causes");
+
+        assertThat(causes).hasSize(1);
+        assertThat(causes.at("/0/why").asText()).isEqualTo(vm.text());
+        assertThat(causes.at("/0/details")).map(JsonNode::asText).containsExactly(host.text());
     }
 
     @Test

@@ -20,6 +20,7 @@ import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Vitals;
+import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Finds the problems of VMs. Pure. */
 final class VmProblems {
@@ -42,7 +44,16 @@ final class VmProblems {
     static Optional<Fault> of(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
-                .map(fault -> fault.affecting(vm.phase().node().stream().toList(), fault.vms()));
+                .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
+    }
+
+    /** Returns a VM's host, and the one that it went down with while it waits to run again. */
+    private static List<NodeId> hosts(VmRecord vm, VmStates.Condition condition) {
+        Optional<NodeId> lost =
+                vm.lastFailover().map(VmFailure::node).filter(unused -> condition.state() == VmState.OFF);
+        return Stream.concat(vm.phase().node().stream(), lost.stream())
+                .distinct()
+                .toList();
     }
 
     private static Optional<Fault> ofRecord(VmRecord vm, VmStates.Condition condition, ClusterView view) {

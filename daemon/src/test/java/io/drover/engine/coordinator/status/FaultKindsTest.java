@@ -27,6 +27,7 @@ import io.drover.model.Racks;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
+import io.drover.model.VmState;
 import io.drover.model.VoterPath;
 import java.time.Duration;
 import java.time.Instant;
@@ -81,6 +82,20 @@ class FaultKindsTest extends AffinityRulesFixture {
 
         cluster.ticks(30);
         assertThat(faults()).containsExactlyInAnyOrder("quorum_at_risk/", "node_down/hv3");
+    }
+
+    @Test
+    void aVmThatWaitsOnItsNewHostStillNamesTheOneThatItWentDownWith() {
+        VmRecord vm = cluster.view().vms().values().iterator().next();
+        Instant now = cluster.view().now();
+        VmRecord failedOver = vm.withFailure(VmFailure.failover(now, new NodeId("hv1"), 0));
+        VmStates.Condition waits =
+                new VmStates.Condition(VmState.OFF, Cause.HELD_UP, "waiting for the file server", true);
+
+        assertThat(VmProblems.of(failedOver, waits, now, cluster.view())
+                        .orElseThrow()
+                        .nodes())
+                .containsExactly(new NodeId("hv3"), new NodeId("hv1"));
     }
 
     @Test
