@@ -5,7 +5,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.model.DesiredState;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.GuestWait;
 import io.drover.model.NodeReport;
 import io.drover.model.Phase;
@@ -62,11 +64,21 @@ public final class StartOrder {
     private static Optional<String> unready(Round round, VmRecord vm) {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartWishes.startsByItself(round, vm)
-                : StartSlots.isStarting(vm, round.view()) && !waitsForItsHost(round, vm);
+                : (StartSlots.isStarting(vm, round.view()) || isLostInAMove(round.view(), vm))
+                        && !waitsForItsHost(round, vm);
         if (isComing) {
             return Optional.of(" does not run yet");
         }
         return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
+    }
+
+    /** The record of a VM whose host has died in a move stays as it is until that host is fenced. */
+    private static boolean isLostInAMove(ClusterView view, VmRecord vm) {
+        return vm.phase() instanceof Phase.Migrating
+                && vm.desired() == DesiredState.RUNNING
+                && vm.phase().nodes().stream()
+                        .flatMap(node -> Reports.guest(view, vm.id(), node).stream())
+                        .noneMatch(guest -> guest.isInMemory() && guest.state() != GuestState.INCOMING);
     }
 
     private static String whyNotReady(VmSpec vm) {
