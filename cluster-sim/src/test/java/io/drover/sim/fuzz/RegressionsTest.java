@@ -347,6 +347,17 @@ class RegressionsTest {
                             "isPromised(machine.id(), lease, now - killTime)",
                             "false")),
             Map.entry(
+                    "guard-saves-a-vm-after-its-backup.yaml",
+                    new PlantedMistake(
+                            "the guard does not say whom it has saved", "node.guard.Guard", "page.setSaved(vm);", "")),
+            Map.entry(
+                    "dependency-is-lost-in-a-move.yaml",
+                    new PlantedMistake(
+                            "a VM that moves is taken to run",
+                            "engine.coordinator.scheduling.targets.StartOrder",
+                            "isLostInAMove(round.view(), vm)",
+                            "false")),
+            Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(
                             "every host turns a late guest off equally fast",

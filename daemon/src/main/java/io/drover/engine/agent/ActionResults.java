@@ -58,6 +58,9 @@ final class ActionResults {
         if (action.kind() == PendingAction.Kind.SET_ASIDE) {
             // Whoever paused it does not want it to run.
             vm.saver = vm.hold.state() == GuestHold.State.PERSON ? Saver.OTHERS : Saver.LEASE;
+            if (vm.saver == Saver.LEASE) {
+                core.decide(new NodeDecision.NoteSavedForLease(vm.id));
+            }
         }
         if (!vm.is(GuestState.PAUSED)) {
             // The next poll finds no change, so it would not end the hold.

@@ -121,6 +121,9 @@ public sealed interface NodeDecision {
     /** Set or clear the hold mark. Durable before later decisions run, and not reported back as a change. */
     record SetHoldMark(boolean isSet) implements NodeDecision {}
 
+    /** Keep, beyond this process, that a guest was saved for the lease. */
+    record NoteSavedForLease(VmId vm) implements NodeDecision {}
+
     /**
      * Replace the host's list before later decisions run. The guard and the next agent process pause only these guests.
      */

@@ -288,6 +288,7 @@ public final class Guard {
             return;
         }
         page.setHeld(true);
+        page.setSaved(vm);
         tell(Severity.WARNING, "vm " + vm + " is saved, because the lease has ended long ago");
     }
 

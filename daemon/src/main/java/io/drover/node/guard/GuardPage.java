@@ -7,6 +7,8 @@ import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -48,8 +50,9 @@ public final class GuardPage {
     private static final int AT_LIST = 144;
 
     private static final int AT_PAUSED = 152;
-    /** One past the last word that is in use. */
-    private static final int END = 160;
+
+    /** From here to the end of the page, each word is zero or names a guest that was saved for the lease. */
+    private static final int AT_SAVED = 512;
 
     /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
@@ -82,7 +85,7 @@ public final class GuardPage {
     /** Clears the page and initializes it for a boot. */
     public void begin(long boot) {
         set(AT_MAGIC, 0);
-        for (int at = AT_BOOT; at < END; at += Long.BYTES) {
+        for (int at = AT_BOOT; at < BYTES; at += Long.BYTES) {
             set(at, 0);
         }
         set(AT_BOOT, boot);
@@ -151,6 +154,35 @@ public final class GuardPage {
     public Optional<Predicate<VmId>> takePaused() {
         long paused = (long) WORD.getAndSet(page, AT_PAUSED, 0L);
         return paused == 0 ? Optional.empty() : Optional.of(vm -> mark(vm.value()) == paused);
+    }
+
+    /**
+     * Records that agent or guard have saved a guest for the lease, for an agent that has not seen it happen. There is room
+     * for 448 guests; further ones are not recorded.
+     */
+    public void setSaved(VmId vm) {
+        int at = AT_SAVED;
+        while (at < BYTES && !WORD.compareAndSet(page, at, 0L, mark(vm.value()))) {
+            at += Long.BYTES;
+        }
+    }
+
+    /** Forgets the saves of all guests but these, and returns those of them that were saved for the lease. */
+    public List<VmId> keepSaved(List<VmId> guests) {
+        List<VmId> saved = new ArrayList<>();
+        for (int at = AT_SAVED; at < BYTES; at += Long.BYTES) {
+            long word = get(at);
+            if (word != 0) {
+                Optional<VmId> guest =
+                        guests.stream().filter(vm -> mark(vm.value()) == word).findFirst();
+                if (guest.isPresent()) {
+                    saved.add(guest.get());
+                } else {
+                    set(at, 0);
+                }
+            }
+        }
+        return saved;
     }
 
     /** Returns whether the agent stopped on request and has not restarted. */

@@ -262,12 +262,17 @@ public final class GuestKeeper {
         if (!(event instanceof NodeEvent.Recurring) || !decisions.isEmpty()) {
             others.changed();
         }
+        if (event instanceof NodeEvent.Looked looked) {
+            lease.savedForLease(looked.guests()).forEach(vm -> give(new NodeEvent.SavedForLease(vm)));
+        }
     }
 
     private void carryOut(NodeDecision decision) {
         if (decision instanceof NodeDecision.SetHoldMark mark) {
             lease.setHoldMark(mark.isSet());
             toldMark = mark.isSet();
+        } else if (decision instanceof NodeDecision.NoteSavedForLease saved) {
+            lease.noteSavedForLease(saved.vm());
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             // A guest that is about to be added may have to be paused before its record is read.
             guests.learn(keep.guests());

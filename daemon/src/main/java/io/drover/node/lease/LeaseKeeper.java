@@ -345,6 +345,16 @@ public final class LeaseKeeper {
         return page.takePaused();
     }
 
+    /** See {@link GuardPage#setSaved}. */
+    void setSaved(VmId vm) {
+        page.setSaved(vm);
+    }
+
+    /** See {@link GuardPage#keepSaved}. */
+    List<VmId> keepSaved(List<VmId> guests) {
+        return page.keepSaved(guests);
+    }
+
     /** Tells the guard that the list of protected guests has changed. */
     public void listChanged() {
         page.listChanged();

@@ -1,11 +1,14 @@
 package io.drover.node.lease;
 
 import io.drover.engine.agent.InheritedLease;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
 import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
 import io.drover.node.port.Disk;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,6 +56,20 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return keeper.takePausedByGuard()
                 .flatMap(isPaused ->
                         guests().entries().keySet().stream().filter(isPaused).findFirst());
+    }
+
+    /** Notes that the agent has saved a guest for the lease. Once this returns, the note outlives the process. */
+    public void noteSavedForLease(VmId vm) {
+        keeper.setSaved(vm);
+    }
+
+    /** Returns the guests of a poll that agent or guard have saved for the lease, and forgets those that have run since. */
+    public List<VmId> savedForLease(List<GuestStatus> polled) {
+        // The poll may be older than the save, and still find the guest paused.
+        return keeper.keepSaved(polled.stream()
+                .filter(guest -> guest.state() == GuestState.SAVED || guest.state() == GuestState.PAUSED)
+                .map(GuestStatus::vm)
+                .toList());
     }
 
     /** Sets or clears the hold mark. Once this returns, the change outlives the process. */

@@ -183,6 +183,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
         world.become(LeaseState.GIVEN_UP);
         world.settle();
         assertThat(world.guest(VM)).contains(GuestState.SAVED);
+        assertThat(world.story).anyMatch(line -> line.endsWith("noted as saved for the lease: vm1"));
 
         world.become(LeaseState.HELD);
         world.settle();

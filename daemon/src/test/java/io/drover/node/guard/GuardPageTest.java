@@ -3,9 +3,11 @@ package io.drover.node.guard;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.guard.Deadlines;
+import io.drover.model.VmId;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.time.Duration;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What a reader takes from the page, and what it does not. */
@@ -37,6 +39,21 @@ class GuardPageTest {
         assertThat(page.killTime()).isZero();
         assertThat(page.fresh()).isZero();
         assertThat(page.zeroAt()).isZero();
+    }
+
+    @Test
+    void aSaveIsKeptUntilItsGuestIsLeftOutOrTheHostBoots() {
+        VmId db = new VmId("db");
+        VmId web = new VmId("web");
+        page.setSaved(db);
+        page.setSaved(web);
+
+        assertThat(new GuardPage(memory).keepSaved(List.of(db, new VmId("other"))))
+                .containsExactly(db);
+        assertThat(page.keepSaved(List.of(db, web))).containsExactly(db);
+
+        page.begin(6);
+        assertThat(page.keepSaved(List.of(db))).isEmpty();
     }
 
     @Test
