@@ -244,11 +244,19 @@ final class EnsembleWorld {
                 .isTrue();
         for (ModelServer host : hosts) {
             if (members.ids().contains(host.id) && !next.contains(host.id) && !host.isRetired) {
-                assertThat(host.fencedAt).as("proof against %s", host).isBeforeOrEqualTo(now.minus(REPLACE_AFTER));
+                assertThat(host.fencedAt).as("proof against %s", host).isBeforeOrEqualTo(now.minus(patience()));
             } else if (!members.ids().contains(host.id) && next.contains(host.id)) {
                 assertThat(serving).as("a new member serves").contains(host.id);
             }
         }
+    }
+
+    /** A dead member is replaced sooner while one more death would stop the ensemble. */
+    private Duration patience() {
+        long unfenced = hosts.stream()
+                .filter(host -> members.ids().contains(host.id) && host.fencedAt.equals(Instant.MAX))
+                .count();
+        return unfenced > members.ids().size() / 2 + 1 ? REPLACE_AFTER : Duration.ofSeconds(30);
     }
 
     /** No keeper ever hears the outcome. A power cut may leave the proposal or its commit with only some servers. */
