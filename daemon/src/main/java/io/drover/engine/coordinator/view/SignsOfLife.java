@@ -129,8 +129,24 @@ public final class SignsOfLife {
         if (horizon.isEmpty()) {
             return Duration.ZERO;
         }
-        Duration silence = Duration.between(lastOrKnown(node, view), horizon.get());
+        Instant from = TimeOrder.later(lastOrKnown(node, view), witnessedSince(node, view));
+        Duration silence = Duration.between(from, horizon.get());
         return silence.isNegative() ? Duration.ZERO : silence;
+    }
+
+    /**
+     * Returns since when a majority of the voters would remember a node's renewal. An agent forgets them when it restarts,
+     * so one that names none speaks only for the time since it joined.
+     */
+    private static Instant witnessedSince(NodeView node, ClusterView view) {
+        return view.voters().members().stream()
+                .filter(voter -> !voter.equals(node.id()))
+                .flatMap(voter -> view.node(voter).stream())
+                .flatMap(voter -> voter.heard().stream()
+                        .map(heard -> heard.renewals().containsKey(node.id()) ? Instant.MIN : knownSince(voter, view)))
+                .sorted()
+                .limit(view.voters().majority())
+                .reduce(Instant.MIN, TimeOrder::later);
     }
 
     /**
