@@ -5,6 +5,7 @@ import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;
@@ -28,6 +29,15 @@ public final class Reports {
                 .flatMap(known -> known.guest(vm))
                 .filter(guest -> guest.state() == GuestState.RUNNING)
                 .isPresent();
+    }
+
+    /** Whether a VM is to stay saved. Its host reports that somebody has started it before it has changed the record. */
+    public static boolean isKeptSaved(ClusterView view, VmRecord vm) {
+        boolean runs = vm.phase()
+                .node()
+                .filter(node -> isRunningOn(view, vm.id(), node))
+                .isPresent();
+        return vm.isParked() || (vm.isKeptSaved() && !runs);
     }
 
     /** Whether a node has reported recently. */

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DrainPolicy;
 import io.drover.model.DrainStatus;
 import io.drover.model.EventKind;
@@ -67,7 +68,8 @@ public final class ShutdownDrain {
     private static void begin(Round round, NodeId id) {
         NodeRecord node = round.node(id).orElseThrow();
         List<VmRecord> here = round.vms().placedOn(id).stream()
-                .filter(vm -> vm.stopRequest().isEmpty() && !vm.spec().isWatched() && !vm.isKeptSaved())
+                .filter(vm ->
+                        vm.stopRequest().isEmpty() && !vm.spec().isWatched() && !Reports.isKeptSaved(round.view(), vm))
                 .toList();
         NodeMode mode = node.mode() == NodeMode.ACTIVE ? NodeMode.LEAVING : node.mode();
         if (!here.isEmpty() && !isBeingDrained(round, id) && !rests(round, id)) {

@@ -61,7 +61,7 @@ public final class ClusterStop {
         return view.vms().values().stream()
                 .filter(vm ->
                         !(vm.phase() instanceof Phase.Stopped) && !vm.spec().isWatched())
-                .filter(vm -> !vm.isKeptSaved())
+                .filter(vm -> !Reports.isKeptSaved(view, vm))
                 .toList();
     }
 

@@ -177,7 +177,7 @@ public final class MoveSteps {
             return step.ended(
                     StepState.CANCELLED, now, Obstacles.notLive(vm.spec()).why(), remedy(vm), Optional.empty());
         }
-        if (operation.isAutomatic() && vm.isKeptSaved()) {
+        if (operation.isAutomatic() && Reports.isKeptSaved(round.view(), vm)) {
             return step.ended(StepState.CANCELLED, now, "it is saved, and stays with its host", "", Optional.empty());
         }
         Optional<String> busy = busyWith(round, vm.id());

@@ -280,7 +280,7 @@ public final class MovePlanner {
     private static boolean hasComeBack(ClusterView view, Operation operation, OperationStep step, VmRecord vm) {
         if (step.state() == StepState.CANCELLED && operation.kind() == OperationKind.DRAIN) {
             return !vm.spec().isWatched()
-                    && !vm.isKeptSaved()
+                    && !vm.isParked()
                     && Reports.isRunningOn(view, vm.id(), operation.node().orElseThrow());
         }
         return step.state() == StepState.DONE && !step.isKept();
