@@ -23,3 +23,5 @@ timeline:
   - {at: 85.504614571s, sleep: {node: node3, asleep: true}}
   - {at: 90.513882498s, config: {lease.duration: 27s}}
 repairAt: 166s
+expect:
+  vms: {vm2: {state: running, restarts: 0}}

@@ -13,7 +13,7 @@ vms:
   - {name: vm1, memory: 1GiB, owner: node3, state: off}
 timeline:
   - {at: 5s, slowToStop: {node: node3, pause: 1.5s, turnOff: 1.915s}}
-  - {at: 19s, hangNextCall: {node: node3, for: 6.357s}}
+  - {at: 19s, hangNextCall: {node: node3, for: 8.357s}}
   - {at: 20s, start: {vm: vm1}}
   - {at: 21.976s, process: {node: node3, action: freeze}}
 repairAt: 45s

@@ -355,8 +355,29 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a VM that moves is taken to run",
                             "engine.coordinator.scheduling.targets.StartOrder",
-                            "isLostInAMove(round.view(), vm)",
-                            "false")),
+                            "isAbsent(round.view(), vm)",
+                            "vm.phase() instanceof Phase.Placed && isAbsent(round.view(), vm)")),
+            Map.entry(
+                    "dependency-is-on-a-silent-host.yaml",
+                    new PlantedMistake(
+                            "the last report of a suspected host counts",
+                            "engine.coordinator.scheduling.targets.StartOrder",
+                            "!isAboutToLoseItsVms(node, view)",
+                            "true")),
+            Map.entry(
+                    "voters-restart-and-forget-a-renewal.yaml",
+                    new PlantedMistake(
+                            "a voter that has just started vouches for a long silence",
+                            "engine.coordinator.view.SignsOfLife",
+                            "knownSince(voter, view)",
+                            "Instant.MIN")),
+            Map.entry(
+                    "saved-vm-is-started-during-a-drain.yaml",
+                    new PlantedMistake(
+                            "only the record says whether a VM is saved",
+                            "engine.coordinator.view.Reports",
+                            " && !runs",
+                            "")),
             Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(

@@ -3,9 +3,11 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestWait;
@@ -64,21 +66,31 @@ public final class StartOrder {
     private static Optional<String> unready(Round round, VmRecord vm) {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartWishes.startsByItself(round, vm)
-                : (StartSlots.isStarting(vm, round.view()) || isLostInAMove(round.view(), vm))
-                        && !waitsForItsHost(round, vm);
+                : (vm.phase() instanceof Phase.Assigned || isAbsent(round.view(), vm)) && !waitsForItsHost(round, vm);
         if (isComing) {
             return Optional.of(" does not run yet");
         }
         return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
     }
 
-    /** The record of a VM whose host has died in a move stays as it is until that host is fenced. */
-    private static boolean isLostInAMove(ClusterView view, VmRecord vm) {
-        return vm.phase() instanceof Phase.Migrating
-                && vm.desired() == DesiredState.RUNNING
+    /** Whether a VM should run, and no host has it. The last report of a host that may have died does not count. */
+    private static boolean isAbsent(ClusterView view, VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING
+                && vm.stopRequest().isEmpty()
+                && !vm.failed()
+                && !vm.isKeptSaved()
                 && vm.phase().nodes().stream()
-                        .flatMap(node -> Reports.guest(view, vm.id(), node).stream())
-                        .noneMatch(guest -> guest.isInMemory() && guest.state() != GuestState.INCOMING);
+                        .flatMap(node -> view.node(node).stream())
+                        .filter(node -> !isAboutToLoseItsVms(node, view))
+                        .flatMap(node -> node.guest(vm.id()).stream())
+                        .allMatch(guest -> guest.state() == GuestState.OFF || guest.state() == GuestState.INCOMING);
+    }
+
+    /** In a disarmed cluster an agent may be away for any time, while its VMs run. */
+    private static boolean isAboutToLoseItsVms(NodeView node, ClusterView view) {
+        return node.record().fencing() != FencingState.CLEAR
+                || (view.settings().failover().isArmed(view.now())
+                        && Suspicion.of(node, view).isPresent());
     }
 
     private static String whyNotReady(VmSpec vm) {
