@@ -76,8 +76,8 @@ final class Preemptions {
                 .filter(demand -> Placement.isPossible(demand, plan.hosts(), round.affinity()))
                 .forEach(demand -> waiting.computeIfAbsent(demand.first().priority(), unused -> new ArrayList<>())
                         .add(demand));
-        Set<VmId> spared = spared(round);
         for (Map.Entry<Priority, List<Demand>> ofPriority : waiting.entrySet()) {
+            Set<VmId> spared = spared(round, ofPriority.getKey());
             // A lesser VM that only waits gives up its place before one that runs does.
             List<Demand> placed = plan.placed().stream()
                     .map(Solution.Placed::demand)
@@ -96,10 +96,12 @@ final class Preemptions {
 
     /** Returns whether VMs could be shut down for a demand. */
     static boolean helps(Round round, Demand demand, List<Host> hosts) {
-        Set<VmId> spared = spared(round);
-        return isAllowed(round)
-                && Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, spared))
-                        .isPresent();
+        if (!isAllowed(round)) {
+            return false;
+        }
+        Set<VmId> spared = spared(round, demand.first().priority());
+        return Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, spared))
+                .isPresent();
     }
 
     private static boolean isAllowed(Round round) {
@@ -210,15 +212,21 @@ final class Preemptions {
                         .in(operation.id()));
     }
 
-    /** Also spares what a more important VM waits for: that would give up its room, and the victim start again in it. */
-    private static Set<VmId> spared(Round round) {
+    /**
+     * Returns the VMs that are not shut down for one of this priority. A VM that waits would give up its room without its
+     * dependency, and the victim start again in it. For the dependency of a VM that runs, that VM's priority counts.
+     */
+    private static Set<VmId> spared(Round round, Priority priority) {
         Set<VmId> spared = new HashSet<>(stubborn(round));
-        for (VmRecord vm : round.vms().unsettled()) {
-            if (vm.desired() == DesiredState.RUNNING && vm.phase() instanceof Phase.Stopped && !vm.failed()) {
+        for (VmRecord vm : round.view().vms().values()) {
+            if (vm.spec().startAfter().isEmpty() || vm.desired() != DesiredState.RUNNING || vm.failed()) {
+                continue;
+            }
+            Priority own = vm.spec().priority();
+            if (vm.phase() instanceof Phase.Stopped || own.compareTo(priority) < 0) {
                 StartOrder.dependencies(round.view(), vm.spec()).stream()
                         .flatMap(needed -> round.vm(needed).stream())
-                        .filter(needed ->
-                                needed.spec().priority().compareTo(vm.spec().priority()) > 0)
+                        .filter(needed -> needed.spec().priority().compareTo(own) > 0)
                         .forEach(needed -> spared.add(needed.id()));
             }
         }
