@@ -144,11 +144,17 @@ public final class WhatIf {
                 .findFirst();
     }
 
-    /** Returns the memory of all hosts together that is free, or planned for VMs of lower priority. */
+    /** A VM keeps no room while one that it starts after has none. */
+    private static boolean mayWait(Demand demand) {
+        return demand.party().movers().stream().anyMatch(vm -> !vm.startAfter().isEmpty());
+    }
+
+    /** Returns the memory of all hosts together that is free, or planned for VMs that are less important or may wait. */
     private static long roomFor(Demand demand, Solution plan) {
         return free(plan)
                 + plan.placed().stream()
-                        .filter(placed -> placed.demand().priority().compareTo(demand.priority()) > 0)
+                        .filter(placed ->
+                                placed.demand().priority().compareTo(demand.priority()) > 0 || mayWait(placed.demand()))
                         .mapToLong(placed -> placed.demand().memory())
                         .sum();
     }
