@@ -349,7 +349,10 @@ class RegressionsTest {
             Map.entry(
                     "guard-saves-a-vm-after-its-backup.yaml",
                     new PlantedMistake(
-                            "the guard does not say whom it has saved", "node.guard.Guard", "page.setSaved(vm);", "")),
+                            "an agent goes only by the saves that it has seen",
+                            "engine.agent.SelfFencing",
+                            "vm.is(GuestState.SAVED) && vm.saver != Saver.LEASE",
+                            "false")),
             Map.entry(
                     "dependency-is-lost-in-a-move.yaml",
                     new PlantedMistake(
@@ -378,6 +381,27 @@ class RegressionsTest {
                             "engine.coordinator.view.Reports",
                             " && !runs",
                             "")),
+            Map.entry(
+                    "guard-pauses-a-vm-whose-care-was-lowered.yaml",
+                    new PlantedMistake(
+                            "a guest that is not protected was paused by a person",
+                            "engine.agent.SelfFencing",
+                            "vm.hold.leftByLostCall();",
+                            "")),
+            Map.entry(
+                    "room-of-a-vm-that-waits-is-taken.yaml",
+                    new PlantedMistake(
+                            "a VM that waits for another keeps its room",
+                            "engine.placement.WhatIf",
+                            "mayWait(placed.demand())",
+                            "false")),
+            Map.entry(
+                    "preempted-vm-spares-a-dependency.yaml",
+                    new PlantedMistake(
+                            "only a VM that waits needs its dependency",
+                            "engine.coordinator.scheduling.automatic.Preemptions",
+                            "own.compareTo(priority) < 0",
+                            "false")),
             Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(

@@ -59,7 +59,7 @@ final class ActionResults {
             // Whoever paused it does not want it to run.
             vm.saver = vm.hold.state() == GuestHold.State.PERSON ? Saver.OTHERS : Saver.LEASE;
             if (vm.saver == Saver.LEASE) {
-                core.decide(new NodeDecision.NoteSavedForLease(vm.id));
+                core.decide(new NodeDecision.NoteHeldForLease(vm.id));
             }
         }
         if (!vm.is(GuestState.PAUSED)) {

@@ -186,8 +186,8 @@ public final class NodeCore {
             core.allChanged();
         } else if (event instanceof NodeEvent.PausedByGuard paused) {
             core.tracked(paused.vm()).hold.pausedByGuard();
-        } else if (event instanceof NodeEvent.SavedForLease saved) {
-            OutsideActs.savedForLease(core, core.tracked(saved.vm()));
+        } else if (event instanceof NodeEvent.HeldForLease held) {
+            selfFencing.wasHeld(core.tracked(held.vm()));
         } else if (event instanceof NodeEvent.Surveyed surveyed) {
             surveys.answered(surveyed.id(), surveyed.survey());
         } else if (event instanceof NodeEvent.HostLeaves leaves) {

@@ -122,7 +122,7 @@ public sealed interface NodeDecision {
     record SetHoldMark(boolean isSet) implements NodeDecision {}
 
     /** Keep, beyond this process, that a guest was saved for the lease. */
-    record NoteSavedForLease(VmId vm) implements NodeDecision {}
+    record NoteHeldForLease(VmId vm) implements NodeDecision {}
 
     /**
      * Replace the host's list before later decisions run. The guard and the next agent process pause only these guests.

@@ -184,8 +184,8 @@ public sealed interface NodeEvent {
     /** The guard has paused a guest. Somebody may have resumed it so briefly that no poll has seen it run. */
     record PausedByGuard(VmId vm) implements NodeEvent {}
 
-    /** Agent or guard have saved a guest for the lease, so it has run since any earlier save. Follows each poll. */
-    record SavedForLease(VmId vm) implements Recurring {}
+    /** A guest was paused or saved for the lease, perhaps before this agent began. Follows each poll that finds it so. */
+    record HeldForLease(VmId vm) implements Recurring {}
 
     /** The coordinator says that the source of this attempt is gone, so no offer will come. */
     record SourceGone(VmId vm, OperationId operation, int attempt) implements Recurring {}

@@ -58,14 +58,6 @@ final class OutsideActs {
         }
     }
 
-    /** Notes a save for the lease that no poll of this agent has seen. */
-    static void savedForLease(CoreState core, TrackedVm vm) {
-        if (vm.is(GuestState.SAVED) && vm.saver != Saver.LEASE) {
-            vm.saver = Saver.LEASE;
-            core.changed(vm);
-        }
-    }
-
     private static Saver saver(CoreState core, TrackedVm vm, @Nullable GuestStatus before) {
         boolean wasInMemory = before != null && before.state().isInMemory();
         if (core.lease.isMarked() && (wasInMemory || before == null)) {

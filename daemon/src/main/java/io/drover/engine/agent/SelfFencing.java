@@ -147,6 +147,18 @@ final class SelfFencing {
         return true;
     }
 
+    /** Notes a pause or a save for the lease, which the hold mark and this agent's polls may not account for. */
+    void wasHeld(TrackedVm vm) {
+        if (vm.is(GuestState.SAVED) && vm.saver != Saver.LEASE) {
+            vm.saver = Saver.LEASE;
+            core.changed(vm);
+        } else if (vm.is(GuestState.PAUSED) && vm.record() != null && clustered.isOfOthers(vm) && !isHeldHere(vm)) {
+            // The guard went by a list from before the VM's care was lowered.
+            vm.hold.leftByLostCall();
+            core.changed(vm);
+        }
+    }
+
     /** Returns whether the guest was, or may have been, paused by self-fencing. */
     boolean isHeldHere(TrackedVm vm) {
         return vm.is(GuestState.PAUSED) && vm.hold.isByDrover(isUnderMark(vm));

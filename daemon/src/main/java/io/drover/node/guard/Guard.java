@@ -288,7 +288,7 @@ public final class Guard {
             return;
         }
         page.setHeld(true);
-        page.setSaved(vm);
+        page.noteHeld(vm);
         tell(Severity.WARNING, "vm " + vm + " is saved, because the lease has ended long ago");
     }
 
@@ -301,6 +301,7 @@ public final class Guard {
         // The agent may have regained its lease and cleared the mark while the host was pausing this guest.
         page.setHeld(true);
         page.setPaused(vm);
+        page.noteHeld(vm);
         watch.held(vm, loop.nanos());
         holding.done(vm::equals, loop.nanos());
         tell(

@@ -51,8 +51,8 @@ public final class GuardPage {
 
     private static final int AT_PAUSED = 152;
 
-    /** From here to the end of the page, each word is zero or names a guest that was saved for the lease. */
-    private static final int AT_SAVED = 512;
+    /** From here to the end of the page, each word is zero or names a guest that was paused or saved for the lease. */
+    private static final int AT_HELD_GUESTS = 512;
 
     /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
@@ -157,32 +157,33 @@ public final class GuardPage {
     }
 
     /**
-     * Records that agent or guard have saved a guest for the lease, for an agent that has not seen it happen. There is room
-     * for 448 guests; further ones are not recorded.
+     * Records that a guest was paused or saved for the lease, for an agent that has not seen it happen. There is room for
+     * 448 guests; further ones are not recorded.
      */
-    public void setSaved(VmId vm) {
-        int at = AT_SAVED;
-        while (at < BYTES && !WORD.compareAndSet(page, at, 0L, mark(vm.value()))) {
+    public void noteHeld(VmId vm) {
+        long mark = mark(vm.value());
+        int at = AT_HELD_GUESTS;
+        while (at < BYTES && get(at) != mark && !WORD.compareAndSet(page, at, 0L, mark)) {
             at += Long.BYTES;
         }
     }
 
-    /** Forgets the saves of all guests but these, and returns those of them that were saved for the lease. */
-    public List<VmId> keepSaved(List<VmId> guests) {
-        List<VmId> saved = new ArrayList<>();
-        for (int at = AT_SAVED; at < BYTES; at += Long.BYTES) {
+    /** Forgets all guests but these, and returns those of them that were paused or saved for the lease. */
+    public List<VmId> keepHeld(List<VmId> guests) {
+        List<VmId> held = new ArrayList<>();
+        for (int at = AT_HELD_GUESTS; at < BYTES; at += Long.BYTES) {
             long word = get(at);
             if (word != 0) {
                 Optional<VmId> guest =
                         guests.stream().filter(vm -> mark(vm.value()) == word).findFirst();
                 if (guest.isPresent()) {
-                    saved.add(guest.get());
+                    held.add(guest.get());
                 } else {
                     set(at, 0);
                 }
             }
         }
-        return saved;
+        return held;
     }
 
     /** Returns whether the agent stopped on request and has not restarted. */

@@ -263,7 +263,7 @@ public final class GuestKeeper {
             others.changed();
         }
         if (event instanceof NodeEvent.Looked looked) {
-            lease.savedForLease(looked.guests()).forEach(vm -> give(new NodeEvent.SavedForLease(vm)));
+            lease.heldForLease(looked.guests()).forEach(vm -> give(new NodeEvent.HeldForLease(vm)));
         }
     }
 
@@ -271,8 +271,8 @@ public final class GuestKeeper {
         if (decision instanceof NodeDecision.SetHoldMark mark) {
             lease.setHoldMark(mark.isSet());
             toldMark = mark.isSet();
-        } else if (decision instanceof NodeDecision.NoteSavedForLease saved) {
-            lease.noteSavedForLease(saved.vm());
+        } else if (decision instanceof NodeDecision.NoteHeldForLease held) {
+            lease.noteHeldForLease(held.vm());
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             // A guest that is about to be added may have to be paused before its record is read.
             guests.learn(keep.guests());

@@ -346,13 +346,13 @@ public final class LeaseKeeper {
     }
 
     /** See {@link GuardPage#setSaved}. */
-    void setSaved(VmId vm) {
-        page.setSaved(vm);
+    void noteHeld(VmId vm) {
+        page.noteHeld(vm);
     }
 
-    /** See {@link GuardPage#keepSaved}. */
-    List<VmId> keepSaved(List<VmId> guests) {
-        return page.keepSaved(guests);
+    /** See {@link GuardPage#keepHeld}. */
+    List<VmId> keepHeld(List<VmId> guests) {
+        return page.keepHeld(guests);
     }
 
     /** Tells the guard that the list of protected guests has changed. */

@@ -59,14 +59,13 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
     }
 
     /** Notes that the agent has saved a guest for the lease. Once this returns, the note outlives the process. */
-    public void noteSavedForLease(VmId vm) {
-        keeper.setSaved(vm);
+    public void noteHeldForLease(VmId vm) {
+        keeper.noteHeld(vm);
     }
 
-    /** Returns the guests of a poll that agent or guard have saved for the lease, and forgets those that have run since. */
-    public List<VmId> savedForLease(List<GuestStatus> polled) {
-        // The poll may be older than the save, and still find the guest paused.
-        return keeper.keepSaved(polled.stream()
+    /** Returns the guests of a poll that were paused or saved for the lease, and forgets those that have run since. */
+    public List<VmId> heldForLease(List<GuestStatus> polled) {
+        return keeper.keepHeld(polled.stream()
                 .filter(guest -> guest.state() == GuestState.SAVED || guest.state() == GuestState.PAUSED)
                 .map(GuestStatus::vm)
                 .toList());

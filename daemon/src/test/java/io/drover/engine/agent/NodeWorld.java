@@ -222,7 +222,7 @@ class NodeWorld {
         if (decision instanceof NodeDecision.SetHoldMark mark) {
             isMarked = mark.isSet();
             tell("hold mark " + isMarked);
-        } else if (decision instanceof NodeDecision.NoteSavedForLease saved) {
+        } else if (decision instanceof NodeDecision.NoteHeldForLease saved) {
             tell("noted as saved for the lease: " + saved.vm());
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             clustered = keep.guests();

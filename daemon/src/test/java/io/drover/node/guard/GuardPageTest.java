@@ -42,18 +42,18 @@ class GuardPageTest {
     }
 
     @Test
-    void aSaveIsKeptUntilItsGuestIsLeftOutOrTheHostBoots() {
+    void aHeldGuestIsKeptUntilItIsLeftOutOrTheHostBoots() {
         VmId db = new VmId("db");
         VmId web = new VmId("web");
-        page.setSaved(db);
-        page.setSaved(web);
+        page.noteHeld(db);
+        page.noteHeld(web);
 
-        assertThat(new GuardPage(memory).keepSaved(List.of(db, new VmId("other"))))
+        assertThat(new GuardPage(memory).keepHeld(List.of(db, new VmId("other"))))
                 .containsExactly(db);
-        assertThat(page.keepSaved(List.of(db, web))).containsExactly(db);
+        assertThat(page.keepHeld(List.of(db, web))).containsExactly(db);
 
         page.begin(6);
-        assertThat(page.keepSaved(List.of(db))).isEmpty();
+        assertThat(page.keepHeld(List.of(db))).isEmpty();
     }
 
     @Test
