@@ -345,7 +345,7 @@ public final class LeaseKeeper {
         return page.takePaused();
     }
 
-    /** See {@link GuardPage#setSaved}. */
+    /** See {@link GuardPage#noteHeld}. */
     void noteHeld(VmId vm) {
         page.noteHeld(vm);
     }
