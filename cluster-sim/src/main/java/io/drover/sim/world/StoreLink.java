@@ -170,6 +170,10 @@ final class StoreLink {
     void leapt(long nanos) {
         heardAt += nanos;
         suspendedAt += nanos;
+        // Its pings fall into the skipped time. With skips at a steady pace, none may fall between two of them.
+        if (isConnected() && ensemble.isServing(server) && isLinkedTo(server)) {
+            ensemble.sessions().touch(server, session);
+        }
     }
 
     /** Handles a server that closed the connection or died. Its host reports this if it is reachable. */

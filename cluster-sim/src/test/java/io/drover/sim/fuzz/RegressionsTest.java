@@ -403,6 +403,13 @@ class RegressionsTest {
                             "own.compareTo(priority) < 0",
                             "false")),
             Map.entry(
+                    "skips-keep-the-sessions.yaml",
+                    new PlantedMistake(
+                            "skipped time has no pings",
+                            "sim.world.StoreLink",
+                            "isConnected() && ensemble.isServing(server) && isLinkedTo(server)",
+                            "false")),
+            Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(
                             "every host turns a late guest off equally fast",
