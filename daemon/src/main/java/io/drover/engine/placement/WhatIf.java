@@ -16,8 +16,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.BiFunction;
+import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Plans the failovers that have not happened yet. No VM is promised a place for which others would have to move aside. Used by one thread. */
@@ -124,7 +126,7 @@ public final class WhatIf {
 
     private Optional<VmSpec> rival(Solution plan, Solution fuller, Priority own, ToLongFunction<Priority> preemptible) {
         return plan.left().stream()
-                .filter(demand -> demand.priority().compareTo(own) < 0)
+                .filter(demand -> rank(demand, plan).compareTo(own) < 0)
                 .filter(demand -> demand.memory() <= roomFor(demand, plan) + preemptible.applyAsLong(demand.priority()))
                 .filter(demand ->
                         !isBarred(demand, plan.hosts()) || !fuller.left().contains(demand))
@@ -144,6 +146,16 @@ public final class WhatIf {
                 .findFirst();
     }
 
+    /** A VM is placed as early as the most important one that starts after it. */
+    private static Priority rank(Demand demand, Solution plan) {
+        Set<VmId> names = demand.party().movers().stream().map(VmSpec::id).collect(Collectors.toSet());
+        return plan.placed().stream()
+                .flatMap(placed -> placed.demand().party().movers().stream())
+                .filter(vm -> vm.startAfter().stream().anyMatch(names::contains))
+                .map(VmSpec::priority)
+                .reduce(demand.priority(), BinaryOperator.minBy(Comparator.naturalOrder()));
+    }
+
     /** A VM keeps no room while one that it starts after has none. */
     private static boolean mayWait(Demand demand) {
         return demand.party().movers().stream().anyMatch(vm -> !vm.startAfter().isEmpty());
@@ -151,10 +163,10 @@ public final class WhatIf {
 
     /** Returns the memory of all hosts together that is free, or planned for VMs that are less important or may wait. */
     private static long roomFor(Demand demand, Solution plan) {
+        Priority rank = rank(demand, plan);
         return free(plan)
                 + plan.placed().stream()
-                        .filter(placed ->
-                                placed.demand().priority().compareTo(demand.priority()) > 0 || mayWait(placed.demand()))
+                        .filter(placed -> placed.demand().priority().compareTo(rank) > 0 || mayWait(placed.demand()))
                         .mapToLong(placed -> placed.demand().memory())
                         .sum();
     }
