@@ -20,7 +20,11 @@ public final class ReleaseEstimate {
     private final GuardPage page;
     private int guests;
     private Duration slowestLook = Duration.ZERO;
+    private Duration lastLook = Duration.ZERO;
     private Optional<Long> lastTurn = Optional.empty();
+
+    /** The longest time between two turns of an agent that does not stall. */
+    private Duration turn = Duration.ZERO;
 
     /** For how long the agent has stood still since the last poll ended. */
     private Duration stall = Duration.ZERO;
@@ -48,7 +52,10 @@ public final class ReleaseEstimate {
         guests = number;
         // A slow poll fades gradually, because more may follow.
         Duration faded = Duration.ofNanos(slowestLook.toNanos() * 7 / 8);
-        slowestLook = TimeOrder.longer(look.minus(stall), faded);
+        Duration own = look.minus(stall);
+        // A stall that is shorter than a turn goes unnoticed. So one poll that is slow by as little proves nothing.
+        slowestLook = TimeOrder.longer(own.compareTo(turn) < 0 ? TimeOrder.shorter(own, lastLook) : own, faded);
+        lastLook = own;
         stall = Duration.ZERO;
     }
 
@@ -63,6 +70,7 @@ public final class ReleaseEstimate {
             stall = gap;
             stalledUntil = Optional.of(nowNanos);
         }
+        turn = usual;
         lastTurn = Optional.of(nowNanos);
     }
 
