@@ -68,7 +68,8 @@ public final class Neighbours {
         listeners.add(listener);
     }
 
-    private void readLive() {
+    /** Reads the addresses of the live nodes again, unless that is under way. */
+    void readLive() {
         if (isReading) {
             return;
         }

@@ -254,7 +254,14 @@ public final class Node {
             neighbours.lookUpUnseen(lease.keeper().voters().members(), lease.keeper()::addressWas);
         });
         neighbours.start();
-        records.follow(RecordKey.VOTERS, found -> found.ifPresent(lease.keeper()::votersAre));
+        records.follow(
+                RecordKey.VOTERS,
+                found -> found.ifPresent(voters -> {
+                    lease.keeper().votersAre(voters);
+                    // The next renewal may need a voter whose address is unknown here, or has just changed.
+                    neighbours.readLive();
+                    neighbours.lookUpUnseen(voters.members(), lease.keeper()::addressWas);
+                }));
         records.follow(RecordKey.CONFIG, found -> {
             ClusterSettings settings = found.orElse(ClusterSettings.UNSTORED);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());

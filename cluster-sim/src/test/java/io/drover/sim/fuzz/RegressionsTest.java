@@ -134,7 +134,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a VM that fits nowhere takes nobody's room",
                             "engine.placement.WhatIf",
-                            "demand.priority().compareTo(own) < 0",
+                            "rank(demand, plan).compareTo(own) < 0",
                             "false")),
             Map.entry(
                     "no-preemption-for-a-doubtful-start.yaml",
@@ -408,6 +408,24 @@ class RegressionsTest {
                             "skipped time has no pings",
                             "sim.world.StoreLink",
                             "isConnected() && ensemble.isServing(server) && isLinkedTo(server)",
+                            "false")),
+            Map.entry(
+                    "new-voter-has-a-new-address.yaml",
+                    new PlantedMistake(
+                            "addresses are read only by the clock", "node.Node", "neighbours.readLive();", "")),
+            Map.entry(
+                    "short-stall-spans-a-poll.yaml",
+                    new PlantedMistake(
+                            "every slow poll counts",
+                            "node.lease.ReleaseEstimate",
+                            "own.compareTo(turn) < 0",
+                            "false")),
+            Map.entry(
+                    "dependency-takes-the-room-first.yaml",
+                    new PlantedMistake(
+                            "a dependency has only its own priority",
+                            "engine.placement.WhatIf",
+                            "vm.startAfter().stream().anyMatch(names::contains)",
                             "false")),
             Map.entry(
                     "start-after-the-lease.yaml",
