@@ -414,13 +414,6 @@ class RegressionsTest {
                     new PlantedMistake(
                             "addresses are read only by the clock", "node.Node", "neighbours.readLive();", "")),
             Map.entry(
-                    "short-stall-spans-a-poll.yaml",
-                    new PlantedMistake(
-                            "every slow poll counts",
-                            "node.lease.ReleaseEstimate",
-                            "own.compareTo(turn) < 0",
-                            "false")),
-            Map.entry(
                     "dependency-takes-the-room-first.yaml",
                     new PlantedMistake(
                             "a dependency has only its own priority",

@@ -122,10 +122,16 @@ class TimedGuestsTest {
     }
 
     @Test
-    void slowLookCountsForAWhile() {
+    void aSecondSlowLookCountsForAWhile() {
         runs(1);
         Duration usual = lead();
         host.lookTakes = Duration.ofMillis(200);
+        guests.look();
+        loop.pass(host.lookTakes);
+        assertThat(lead())
+                .as("after one, which may be a short stall of the agent")
+                .isEqualTo(usual);
+
         guests.look();
         loop.pass(host.lookTakes);
         Duration busy = lead();
