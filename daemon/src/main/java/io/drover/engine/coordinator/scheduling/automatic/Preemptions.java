@@ -218,7 +218,7 @@ final class Preemptions {
      */
     private static Set<VmId> spared(Round round, Priority priority) {
         Set<VmId> spared = new HashSet<>(stubborn(round));
-        for (VmRecord vm : round.view().vms().values()) {
+        for (VmRecord vm : round.vms().values()) {
             if (vm.spec().startAfter().isEmpty() || vm.desired() != DesiredState.RUNNING || vm.failed()) {
                 continue;
             }
