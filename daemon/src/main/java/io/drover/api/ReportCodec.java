@@ -1,6 +1,7 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
+import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
@@ -153,13 +154,14 @@ public final class ReportCodec {
     }
 
     private static io.drover.proto.v1.RenewalSeen toProto(RenewalSeen renewal) {
-        return io.drover.proto.v1.RenewalSeen.newBuilder()
+        io.drover.proto.v1.RenewalSeen.Builder message = io.drover.proto.v1.RenewalSeen.newBuilder()
                 .setNode(renewal.node().value())
                 .setIncarnation(renewal.incarnation())
                 .setAge(Times.toProto(renewal.age()))
                 .setTrouble(renewal.note().trouble())
-                .setHealth(PolicyCodec.healthOf(renewal.note()))
-                .build();
+                .setHealth(PolicyCodec.healthOf(renewal.note()));
+        renewal.note().joiningFrom().map(NodeCodec::toProto).ifPresent(message::setJoiningFrom);
+        return message.build();
     }
 
     private static RenewalSeen fromProto(io.drover.proto.v1.RenewalSeen message) {
@@ -167,7 +169,7 @@ public final class ReportCodec {
                 new NodeId(message.getNode()),
                 message.getIncarnation(),
                 Times.fromProto(message.getAge()),
-                PolicyCodec.note(message.getTrouble(), message.getHealth()));
+                PolicyCodec.note(message.getTrouble(), message.getHealth(), message.getJoiningFrom()));
     }
 
     private static io.drover.proto.v1.GuestReport toProto(GuestReport guest) {

@@ -2,6 +2,7 @@ package io.drover.model;
 
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * The last renewal request a voter saw from a node. Granted or not, it is a sign of life.
@@ -24,5 +25,13 @@ public record RenewalSeen(NodeId node, long incarnation, Duration age, RenewalNo
             }
         }
         return false;
+    }
+
+    /**
+     * Returns whether the agent on record has asked, or a later one. An earlier incarnation counts only if that agent
+     * awaits the answer to its join. Otherwise it is another host, which has lost the name.
+     */
+    public boolean isBy(NodeRecord recorded) {
+        return incarnation >= recorded.incarnation() || note.joiningFrom().equals(Optional.of(recorded.home()));
     }
 }

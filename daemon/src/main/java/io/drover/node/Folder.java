@@ -1,5 +1,6 @@
 package io.drover.node;
 
+import io.drover.model.NodeHome;
 import io.drover.node.lease.LeaseKeeper;
 import java.util.Collections;
 import java.util.Optional;
@@ -36,5 +37,10 @@ public record Folder(
     /** Returns a copy with what the lease remembers about earlier agents. */
     public Folder with(LeaseKeeper lease) {
         return new Folder(id, cards, lease.incarnation() > 0, lease.lastIncarnation(), replaces, file, configured);
+    }
+
+    /** Returns what tells the agent with this folder from others, if it listens at this host:port. */
+    public NodeHome home(String grpcAddress) {
+        return new NodeHome(id, cards, grpcAddress);
     }
 }

@@ -44,6 +44,10 @@ public record Identity(
         this(id, isWitness, isVoter, grpcAddress, httpAddress, version, memoryReserve, Folder.NONE, Optional.empty());
     }
 
+    NodeHome home() {
+        return folder.home(grpcAddress);
+    }
+
     LiveNode announcement(long incarnation) {
         return new LiveNode(id, incarnation, grpcAddress, httpAddress, version, folder.id());
     }
@@ -57,7 +61,7 @@ public record Identity(
         NodeRecord unseen = isWitness ? NodeRecord.unseenWitness(id) : NodeRecord.unseen(id, isVoter);
         NodeRecord first = NodeRecordBuilder.builder(unseen)
                 .incarnation(Math.max(joinedAs, folder.lastIncarnation()))
-                .home(new NodeHome(folder.id(), folder.cards(), grpcAddress))
+                .home(home())
                 .build();
         return new Candidate(
                 first,

@@ -262,14 +262,29 @@ public final class Node {
                     neighbours.readLive();
                     neighbours.lookUpUnseen(voters.members(), lease.keeper()::addressWas);
                 }));
+        CompletableFuture<Void> termsKnown = new CompletableFuture<>();
         records.follow(RecordKey.CONFIG, found -> {
             ClusterSettings settings = found.orElse(ClusterSettings.UNSTORED);
             lease.keeper().termsAre(settings.lease(), settings.longestLease());
             joining.requireLevel(settings.featureLevel());
             reporting.levelIs(settings.featureLevel());
             settingsListeners.forEach(listener -> listener.accept(settings));
+            termsKnown.complete(null);
         });
+        resumeLease(termsKnown);
         joinOnceHypervisorAnswers(true);
+    }
+
+    /** An agent with a new data folder needs many calls to join, and the lease of its host's guests is running out. */
+    private void resumeLease(CompletionStage<Void> termsKnown) {
+        if (!self.folder().isSameRun()) {
+            records.read(
+                    RecordKey.of(self.id()),
+                    found -> found.filter(last -> self.home().hasReplaced(last.home()))
+                            .ifPresent(last -> loop.when(
+                                    termsKnown,
+                                    (known, failure) -> lease.keeper().resume(last.incarnation()))));
+        }
     }
 
     /** Waits for the hypervisor, which may start after the agent, for example at boot. */

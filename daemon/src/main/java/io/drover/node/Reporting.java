@@ -13,6 +13,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
 import io.drover.model.LeaseReport;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalNote;
@@ -224,7 +225,8 @@ final class Reporting {
         String trouble = subject.flatMap(now -> now.keeper.whyNotLooked())
                 .map(why -> "its hypervisor does not list its guests: " + why)
                 .orElse("");
-        lease.keeper().noteIs(new RenewalNote(trouble, HealthReport.levelOf(probes.get())));
+        Optional<NodeHome> joiningFrom = subject.isEmpty() ? Optional.of(self.home()) : Optional.empty();
+        lease.keeper().noteIs(new RenewalNote(trouble, HealthReport.levelOf(probes.get()), joiningFrom));
         subject.filter(now -> now.keeper.hasLooked()).map(this::next).ifPresent(this::send);
     }
 

@@ -138,7 +138,7 @@ final class Agent implements AutoCloseable {
         HostNetworks networks = HostNetworks.find();
         GuardMemory memory = LeaseWiring.guardMemory(config);
         LeaseParts lease = LeaseWiring.open(
-                config, memory, clock, leaseChannels, networks, reasons, meter, metrics.lease(), closing);
+                config, folder, memory, clock, leaseChannels, networks, reasons, meter, metrics.lease(), closing);
         security.ifPresent(
                 own -> own.goBy(() -> lease.keeper().voters().members().size() > 1
                         ? clock.instant().minus(lease.keeper().clockAhead())

@@ -14,6 +14,7 @@ import io.drover.model.Reason;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
+import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
@@ -74,6 +75,7 @@ final class LeaseWiring {
      */
     static LeaseParts open(
             AgentConfig config,
+            Folder folder,
             GuardMemory memory,
             InstantSource clock,
             Supplier<Channels> channels,
@@ -110,7 +112,7 @@ final class LeaseWiring {
             metrics.leftFrom(keeper::left);
             metrics.voterFrom(localVoter::granted, localVoter::refused);
             closing.add("lease", () -> page.setStopped(true));
-            keeper.start();
+            keeper.start(folder.home(config.advertisedGrpc().toString()));
             CodeInMemory.ofLease();
             return new LeaseParts(localVoter, access, keeper, disk);
         } catch (IOException | CompletionException e) {

@@ -24,6 +24,7 @@ import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
@@ -106,7 +107,7 @@ class NodeTest {
                 log,
                 observer,
                 () -> 0);
-        keeper.start();
+        keeper.start(NodeHome.UNKNOWN);
         node = new Node(
                 new Identity(SELF, false, true, "a:7400", "a:7480", "1", 0),
                 new NodePorts(

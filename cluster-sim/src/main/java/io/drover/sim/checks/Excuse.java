@@ -7,7 +7,6 @@ public enum Excuse {
     FOUND_ITSELF_SLOWER("a host has just measured that it needs longer to pause its guests"),
     LEASE_SHORTENED("an operator has just shortened the lease, or forced the quorum"),
     LEASE_LENGTHENED("an outage begins just after the lease was lengthened, and outlasts the old blip"),
-    NEW_FOLDER("a host has lost its data folder, and ZooKeeper is slow to let it join"),
     FENCED_ALIVE("an operator fences a living host, or the cluster one whose probe is critical"),
     CARE_JUST_LOWERED("a host cannot know yet that a VM's care was lowered, or that it was removed"),
     CARE_UNREADABLE("a host cannot read the record of a VM that is on its list"),

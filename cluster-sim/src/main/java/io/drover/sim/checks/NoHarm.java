@@ -224,8 +224,7 @@ final class NoHarm extends Invariant {
             judges();
         } else if (contact.excusedUntil.entrySet().stream()
                         .noneMatch(excuse -> excuses(excuse.getKey(), now <= excuse.getValue()))
-                && !excuses(Excuse.LEASE_LENGTHENED, hasMissedLengthening(contact, now))
-                && !excuses(Excuse.NEW_FOLDER, waitsForSlowJoin(host))) {
+                && !excuses(Excuse.LEASE_LENGTHENED, hasMissedLengthening(contact, now))) {
             broken(vm + " on " + host + " " + why + ", although the host was never out of touch for more than "
                     + terms.blip().toMillis() + " ms; " + cluster.console().describe(host));
         }
@@ -237,12 +236,5 @@ final class NoHarm extends Invariant {
                 .filter(change -> contact.lastSure - change.at() <= AFTERMATH
                         && now - contact.lastSure > change.blipBefore().toNanos())
                 .isPresent();
-    }
-
-    /** Only the records can tell a host without its folder from another machine of that name. */
-    private boolean waitsForSlowJoin(NodeId host) {
-        return cluster.machine(host).disk().wasWiped()
-                && cluster.world().ensemble().writes().mayLag()
-                && cluster.agent(host).filter(agent -> agent.incarnation() == 0).isPresent();
     }
 }

@@ -122,7 +122,7 @@ public final class SimAgent {
         VoterAccess access = new VoterAccess(machine.id(), localVoter, calls, kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(
                 loop, localVoter, access, machine.page(), disk, kept, log, NOBODY, machine.dice()::share);
-        keeper.start();
+        keeper.start(cluster.folder(machine.id()).home(AgentCalls.addressOf(machine.id())));
         return new LeaseParts(localVoter, access, keeper, disk);
     }
 

@@ -248,9 +248,4 @@ public final class WritePipeline {
     boolean isIdle() {
         return proposals.isEmpty();
     }
-
-    /** Whether writes are delayed now and then. */
-    public boolean mayLag() {
-        return faultRates.lag() > 0;
-    }
 }

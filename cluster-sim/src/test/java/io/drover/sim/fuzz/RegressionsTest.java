@@ -70,9 +70,23 @@ class RegressionsTest {
                     "answer-to-a-join-comes-late.yaml",
                     new PlantedMistake(
                             "the lease of the last incarnation is no sign of life",
-                            "engine.coordinator.view.SignsOfLife",
-                            "lastRenewal(node, view, 0)",
-                            "lastRenewal(node, view)")),
+                            "model.RenewalSeen",
+                            "note.joiningFrom().equals(Optional.of(recorded.home()))",
+                            "false")),
+            Map.entry(
+                    "zookeeper-is-lost-during-a-join.yaml",
+                    new PlantedMistake(
+                            "an agent does not say where it joins from",
+                            "node.lease.LeaseKeeper",
+                            "renewals.noteIs(RenewalNote.joining(home));",
+                            "")),
+            Map.entry(
+                    "new-folder-and-a-slow-join.yaml",
+                    new PlantedMistake(
+                            "an agent with a new folder renews nothing until it has joined",
+                            "node.Node",
+                            "resumeLease(termsKnown);",
+                            "")),
             Map.entry(
                     "guard-saves-a-vm-that-was-moved-by-hand.yaml",
                     new PlantedMistake(

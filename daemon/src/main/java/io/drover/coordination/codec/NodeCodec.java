@@ -52,10 +52,7 @@ public final class NodeCodec {
             message.setVoteChosen(true);
         }
         if (!node.home().equals(NodeHome.UNKNOWN)) {
-            message.setHome(io.drover.proto.v1.NodeHome.newBuilder()
-                    .setFolder(node.home().folder())
-                    .addAllCards(node.home().cards())
-                    .setGrpcAddress(node.home().grpcAddress()));
+            message.setHome(toProto(node.home()));
         }
         node.quarantinedUntil().map(Times::toProto).ifPresent(message::setQuarantinedUntil);
         node.expectedBack()
@@ -83,10 +80,7 @@ public final class NodeCodec {
                         : Optional.empty(),
                 message.getWitness(),
                 fromProto(message.getStrangers()),
-                new NodeHome(
-                        message.getHome().getFolder(),
-                        new TreeSet<>(message.getHome().getCardsList()),
-                        message.getHome().getGrpcAddress()),
+                fromProto(message.getHome()),
                 expectedBack(message),
                 message.getMayHoldEarlierLease(),
                 message.getConfirmedOff(),
@@ -184,5 +178,17 @@ public final class NodeCodec {
                             Enums.ASSIGNMENT_ROLE.fromProto(each.getRole())));
         }
         return new Assignments(new NodeId(message.getNode()), byVm);
+    }
+
+    public static io.drover.proto.v1.NodeHome toProto(NodeHome home) {
+        return io.drover.proto.v1.NodeHome.newBuilder()
+                .setFolder(home.folder())
+                .addAllCards(home.cards())
+                .setGrpcAddress(home.grpcAddress())
+                .build();
+    }
+
+    static NodeHome fromProto(io.drover.proto.v1.NodeHome message) {
+        return new NodeHome(message.getFolder(), new TreeSet<>(message.getCardsList()), message.getGrpcAddress());
     }
 }

@@ -5,6 +5,7 @@ import io.drover.model.FailoverPolicy;
 import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.OlderSentences;
 import io.drover.model.RenewalNote;
@@ -146,13 +147,15 @@ public final class PolicyCodec {
     }
 
     /** Decodes a note. A level that this version does not know proves nothing, and must not cost the renewal. */
-    public static RenewalNote note(String trouble, io.drover.proto.v1.HealthLevel health) {
+    public static RenewalNote note(
+            String trouble, io.drover.proto.v1.HealthLevel health, io.drover.proto.v1.NodeHome joiningFrom) {
         return new RenewalNote(
                 trouble,
                 switch (health) {
                     case HEALTH_LEVEL_UNSPECIFIED, UNRECOGNIZED -> HealthLevel.HEALTHY;
                     default -> Enums.HEALTH_LEVEL.fromProto(health);
-                });
+                },
+                Optional.of(NodeCodec.fromProto(joiningFrom)).filter(home -> !home.equals(NodeHome.UNKNOWN)));
     }
 
     public static List<io.drover.proto.v1.VoterPath> toProto(List<VoterPath> paths) {

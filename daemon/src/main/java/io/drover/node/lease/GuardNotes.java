@@ -27,7 +27,9 @@ record GuardNotes(GuardPage page) {
     /** Publishes the deadlines. Once the lease is long expired, the agent gets some time to save paused guests. */
     void end(LeaseHolder holder, LeaseMoments latest, long now) {
         if (latest.exists()) {
-            Deadlines end = deadlines(holder.incarnation(), latest, holder.terms());
+            // An agent that has no incarnation yet passes on the lease of the last one.
+            long incarnation = holder.incarnation() == 0 ? incarnation() : holder.incarnation();
+            Deadlines end = deadlines(incarnation, latest, holder.terms());
             boolean isSaving = latest.state(now) == LeaseState.GIVEN_UP;
             page.write(isSaving ? end.clearingLater(Timeouts.SAVING) : end);
         }
@@ -55,6 +57,11 @@ record GuardNotes(GuardPage page) {
                 && page.read()
                         .filter(told -> stillAt - told.holdAt() >= 0 || now - told.holdAt() < 0)
                         .isPresent();
+    }
+
+    /** Returns the incarnation whose lease the guard goes by, or 0 if it was told of none. */
+    long incarnation() {
+        return page.read().map(Deadlines::incarnation).orElse(0L);
     }
 
     /** Returns the lease that an earlier agent last told the guard about. */

@@ -4,6 +4,7 @@ import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalNote;
 import io.drover.model.VmId;
@@ -124,15 +125,18 @@ public final class LeaseKeeper {
         this.absence = new PlannedAbsence(loop, this::askAll);
         this.vote = new OwnVote(access.self(), localVoter);
         this.stateChange = new Alarm(loop, this::check);
-        this.holder = new LeaseHolder(kept.incarnation(), kept.terms(), kept.voters());
+        // The guard hears of a join before the voters do, and the disk may be slower than both.
+        long incarnation = kept.incarnation() == 0 ? 0 : Math.max(kept.incarnation(), guard.incarnation());
+        this.holder = new LeaseHolder(incarnation, kept.terms(), kept.voters());
         this.terms = kept.terms();
         this.toldHoldMark = page.isHeld();
         guard.terms(kept.terms());
         this.count = LeaseCount.inheriting(holder.incarnation(), guard.inherited(kept.terms()));
     }
 
-    /** Starts renewing. */
-    public void start() {
+    /** Starts renewing, for the agent with this folder and host. */
+    public void start(NodeHome home) {
+        renewals.noteIs(RenewalNote.joining(home));
         page.setStopped(false);
         loop.execute(this::askAll);
         // Add jitter so that nodes do not all renew at once.
@@ -172,16 +176,34 @@ public final class LeaseKeeper {
             localVoter.isNew();
         }
         loop.execute(() -> {
-            LeaseMoments left = count.inherited().orLater(count.own());
-            holder = new LeaseHolder(later, holder.terms(), holder.voters());
-            holder.releaseTakes(release.now());
             keep(kept.joined(later));
             hasJoined = true;
-            isEarlierOver = false;
-            count = LeaseCount.inheriting(later, left);
-            counted();
-            askAll();
+            renewAs(later);
         });
+    }
+
+    /**
+     * Renews the lease under which this host's guests run, for an agent that has lost its data folder and with it the
+     * incarnation. The guard still knows it. Does nothing if that is another one, or if the agent renews already.
+     *
+     * @param recorded the incarnation that the records have for this very host
+     */
+    public void resume(long recorded) {
+        loop.execute(() -> {
+            if (holder.incarnation() == 0 && guard.incarnation() == recorded) {
+                renewAs(recorded);
+            }
+        });
+    }
+
+    private void renewAs(long incarnation) {
+        LeaseMoments left = count.inherited().orLater(count.own());
+        holder = new LeaseHolder(incarnation, holder.terms(), holder.voters());
+        holder.releaseTakes(release.now());
+        isEarlierOver = false;
+        count = LeaseCount.inheriting(incarnation, left);
+        counted();
+        askAll();
     }
 
     /** Passes the voter set from the records to the lease and to this node's voter. */

@@ -1,5 +1,6 @@
 package io.drover.transport.lease;
 
+import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.model.NodeId;
 import io.drover.model.VoterPath;
@@ -56,6 +57,7 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 .setCluster(cluster)
                 .setTrouble(asked.note().trouble())
                 .setHealth(PolicyCodec.healthOf(asked.note()));
+        asked.note().joiningFrom().map(NodeCodec::toProto).ifPresent(request::setJoiningFrom);
         asked.longest().map(Times::toProto).ifPresent(request::setLongest);
         return link(address)
                 .<RenewResponse>call(

@@ -9,6 +9,7 @@ import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
 import io.drover.node.guard.GuardPage;
+import io.drover.node.port.Disk;
 import io.drover.node.port.VoterCalls;
 import java.io.IOException;
 import java.time.Duration;
@@ -46,6 +47,33 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         second.joined(5);
         assertThat(second.incarnation()).isEqualTo(5);
         assertThat(second.state(5)).isEqualTo(LeaseState.HELD);
+    }
+
+    @Test
+    void agentRenewsAsTheIncarnationThatTheGuardKnowsIfItsDiskWasSlower() throws Exception {
+        held(4);
+        restart(BOOT);
+        Disk.LeaseRecord before = disk.lease();
+        keeper().joined(5);
+        disk.keep(before);
+        restart(BOOT);
+
+        assertThat(keeper().incarnation()).isEqualTo(5);
+    }
+
+    @Test
+    void agentWithANewFolderResumesOnlyTheLeaseThatTheGuardGoesBy() throws Exception {
+        held(4);
+        disk.keep(Disk.LeaseRecord.NOTHING);
+        restart(BOOT);
+        LeaseKeeper second = keeper();
+        second.votersAre(voters);
+
+        second.resume(5);
+        assertThat(second.state()).isEqualTo(LeaseState.NONE);
+        second.resume(4);
+
+        assertThat(second.state(4)).isEqualTo(LeaseState.HELD);
     }
 
     @Test

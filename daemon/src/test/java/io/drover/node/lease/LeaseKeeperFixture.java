@@ -8,6 +8,7 @@ import io.drover.disk.NodeDisk;
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalOutcome;
 import io.drover.model.VoterSet;
@@ -106,7 +107,7 @@ abstract class LeaseKeeperFixture {
         VoterAccess access = new VoterAccess(A, own, new Wire(), kept.addresses());
         LeaseKeeper keeper = new LeaseKeeper(loop, own, access, file, disk, kept, log, told, () -> 0.5);
         keeper.onChange(() -> told.changed(keeper));
-        keeper.start();
+        keeper.start(NodeHome.UNKNOWN);
         if (kept.addresses().isEmpty()) {
             keeper.termsAre(TERMS, TERMS);
             keeper.addressesAre(addresses);

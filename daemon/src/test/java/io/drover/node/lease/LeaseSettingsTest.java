@@ -6,6 +6,7 @@ import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.UsualTerms;
 import io.drover.model.VoterSet;
@@ -55,7 +56,7 @@ class LeaseSettingsTest {
         assertThat(localVoter.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
         disk = new NodeDisk(folder, folder, BOOT);
         keeper = keeper(Disk.LeaseRecord.NOTHING);
-        keeper.start();
+        keeper.start(NodeHome.UNKNOWN);
         keeper.joined(1);
         loop.pass(TERMS.duration());
         assertThat(keeper.state(1)).isEqualTo(LeaseState.HELD);
@@ -130,7 +131,7 @@ class LeaseSettingsTest {
         LeaseKeeper next = keeper(Disk.LeaseRecord.NOTHING.with(slow));
         assertThat(page.killTime()).isEqualTo(slow.killTime());
         assertThat(page.isStopped()).isTrue();
-        next.start();
+        next.start(NodeHome.UNKNOWN);
 
         assertThat(page.isStopped()).isFalse();
     }

@@ -6,6 +6,7 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -59,7 +60,7 @@ class TimedGuestsTest {
     void holdALease() {
         assertThat(localVoter.open()).isCompleted();
         assertThat(localVoter.announce(VoterSet.NONE.with(SELF), Map.of(), 1)).isCompleted();
-        keeper.start();
+        keeper.start(NodeHome.UNKNOWN);
         keeper.joined(1);
         loop.pass(TERMS.duration());
     }

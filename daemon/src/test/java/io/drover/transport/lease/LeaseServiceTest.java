@@ -8,8 +8,10 @@ import io.drover.coordination.ensemble.TestPorts;
 import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
 import io.drover.model.LeaseTerms;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalNote;
+import io.drover.model.RenewalSeen;
 import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.lease.LocalVoter;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -110,6 +113,17 @@ class LeaseServiceTest {
                 new VoterCalls.Request(
                         B, incarnation, version, Duration.ZERO, false, Optional.empty(), RenewalNote.NONE),
                 DEADLINE));
+    }
+
+    @Test
+    void voterLearnsWhereAnAgentJoinsFromUntilItHasJoined() throws Exception {
+        RenewalNote joining = RenewalNote.joining(new NodeHome("f1", new TreeSet<>(List.of("3cecef0012ab")), "b:7443"));
+
+        get(client.renew(
+                address(), new VoterCalls.Request(B, 1, 1, Duration.ZERO, false, Optional.empty(), joining), DEADLINE));
+        assertThat(localVoter.renewals()).extracting(RenewalSeen::note).containsExactly(joining);
+        renew(2, 1);
+        assertThat(localVoter.renewals()).extracting(RenewalSeen::note).containsExactly(RenewalNote.NONE);
     }
 
     @Test

@@ -22,9 +22,6 @@ import java.util.stream.Stream;
  * majority, whether it is cut off or just slow, no node's silence grows.
  */
 public final class SignsOfLife {
-    /** After this, an earlier incarnation that still renews may be a copy of the host, and shows nothing. */
-    private static final Duration LONGEST_JOIN = Duration.ofSeconds(30);
-
     private SignsOfLife() {}
 
     /** Returns when the current incarnation, or a later one, last reported. */
@@ -34,16 +31,12 @@ public final class SignsOfLife {
                 .map(NodeView.Heard::at);
     }
 
-    /** Returns when a voter last saw a renewal from the current incarnation or a later one. */
+    /** Returns when a voter last saw a renewal from the node's current agent. */
     static Optional<Instant> lastRenewal(NodeView node, ClusterView view) {
-        return lastRenewal(node, view, node.record().incarnation());
-    }
-
-    private static Optional<Instant> lastRenewal(NodeView node, ClusterView view, long fromIncarnation) {
         Instant last = null;
         for (NodeView.Heard heard : reportsOfVoters(view)) {
             for (RenewalSeen seen : heard.renewals().getOrDefault(node.id(), List.of())) {
-                if (seen.incarnation() >= fromIncarnation) {
+                if (seen.isBy(node.record())) {
                     Instant at = heard.at().minus(seen.age());
                     last = last == null ? at : TimeOrder.later(last, at);
                 }
@@ -97,15 +90,7 @@ public final class SignsOfLife {
 
     /** Returns the last sign of life, or else the time from which one would have been seen. */
     public static Instant lastOrKnown(NodeView node, ClusterView view) {
-        return last(node, view).orElseGet(() -> whileJoining(node, view));
-    }
-
-    /** Until the answer to its join arrives, an agent renews the lease of its last incarnation. */
-    private static Instant whileJoining(NodeView node, ClusterView view) {
-        Instant known = knownSince(node, view);
-        return lastRenewal(node, view, 0)
-                .map(at -> TimeOrder.later(known, TimeOrder.earlier(at, known.plus(LONGEST_JOIN))))
-                .orElse(known);
+        return last(node, view).orElseGet(() -> knownSince(node, view));
     }
 
     /** Returns the time from which this coordinator would have seen a sign of the current incarnation. */
