@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.model.ErrorKind;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
+import io.drover.platform.remote.LostCalls;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.ClientCall;
@@ -91,7 +92,7 @@ public final class Forwarding {
 
     /** Returns the error for a failed forwarded call: the coordinator's own problem, or "no coordinator". */
     private static Throwable translated(Throwable failure) {
-        boolean gone = Status.fromThrowable(failure).getCode() == Status.Code.UNAVAILABLE
+        boolean gone = LostCalls.isLost(Status.fromThrowable(failure))
                 && ProblemTrailer.of(failure).isEmpty();
         return gone ? noCoordinator("the coordinator does not answer; another is elected within seconds") : failure;
     }

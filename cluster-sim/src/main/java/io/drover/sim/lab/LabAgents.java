@@ -1,12 +1,12 @@
 package io.drover.sim.lab;
 
+import io.drover.platform.remote.LostCalls;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.tls.TlsKeys;
 import io.drover.tls.TrialKeys;
 import io.grpc.InsecureChannelCredentials;
-import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -96,7 +96,7 @@ final class LabAgents implements AutoCloseable {
         try {
             return Optional.of(question.apply(link(coordinator.name()).stub()));
         } catch (StatusRuntimeException e) {
-            if (e.getStatus().getCode() == Status.Code.UNAVAILABLE) {
+            if (LostCalls.isLost(e.getStatus())) {
                 return Optional.empty();
             }
             throw e;

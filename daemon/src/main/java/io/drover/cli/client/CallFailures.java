@@ -1,5 +1,6 @@
 package io.drover.cli.client;
 
+import io.drover.platform.remote.LostCalls;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
 import io.grpc.Metadata;
@@ -33,7 +34,7 @@ final class CallFailures {
                     PROBLEM_KIND_REFUSED,
                     PROBLEM_KIND_DEADLINE,
                     PROBLEM_KIND_UNSPECIFIED,
-                    UNRECOGNIZED -> silent(failure) || failure.getStatus().getCode() == Status.Code.UNAVAILABLE;
+                    UNRECOGNIZED -> silent(failure) || LostCalls.isLost(failure.getStatus());
         };
     }
 
@@ -44,9 +45,11 @@ final class CallFailures {
 
     private static Problem withoutTrailer(StatusRuntimeException failure, AgentAddress agent) {
         Status status = failure.getStatus();
+        if (LostCalls.isLost(status)) {
+            return problem(ProblemKind.PROBLEM_KIND_UNREACHABLE, "agent " + agent, cause(failure));
+        }
         String description = Optional.ofNullable(status.getDescription()).orElse("no further details");
         return switch (status.getCode()) {
-            case UNAVAILABLE -> problem(ProblemKind.PROBLEM_KIND_UNREACHABLE, "agent " + agent, cause(failure));
             case DEADLINE_EXCEEDED ->
                 problem(ProblemKind.PROBLEM_KIND_FAILED, "agent " + agent + " did not answer in time", "");
             case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE -> problem(ProblemKind.PROBLEM_KIND_USAGE, description, "");

@@ -1,4 +1,4 @@
-/** Helps network clients limit the size of responses and sanitize their text for one-line messages. */
+/** Helps network clients limit the size of responses, sanitize their text for messages, and read their failures. */
 @NullMarked
 package io.drover.platform.remote;
 
