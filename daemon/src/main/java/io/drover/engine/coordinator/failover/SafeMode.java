@@ -4,8 +4,10 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.ClusterSettings;
+import io.drover.model.ClusterSettingsBuilder;
 import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
+import io.drover.model.HealthPolicy;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeReport;
 import io.drover.model.Reason;
@@ -36,13 +38,20 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + report.node()
                 + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
                 + " missing (drover restore, or drover vm add), then arm the cluster";
-        // A restore replaces only values that are the default, so a lease whose length was lost begins from that.
-        boolean isLengthLost = view.vms().isEmpty() && settings.lease().equals(LeaseTerms.UNSTORED);
         round.put(
-                (isLengthLost ? settings.withLease(LeaseTerms.DEFAULTS) : settings)
-                        .withFailover(policy.inSafeMode(why)),
+                (view.vms().isEmpty() ? withDefaults(settings) : settings).withFailover(policy.inSafeMode(why)),
                 Reason.of(Severity.ERROR, EventKind.SAFE_MODE, Reason.CLUSTER, "is disarmed: " + why));
         return true;
+    }
+
+    /** A restore replaces only values that are the default, so settings that were lost begin from that. */
+    private static ClusterSettings withDefaults(ClusterSettings found) {
+        ClusterSettings next = found.lease().equals(LeaseTerms.UNSTORED) ? found.withLease(LeaseTerms.DEFAULTS) : found;
+        return found.health().equals(HealthPolicy.UNSTORED)
+                ? ClusterSettingsBuilder.builder(next)
+                        .health(HealthPolicy.DEFAULTS)
+                        .build()
+                : next;
     }
 
     /**

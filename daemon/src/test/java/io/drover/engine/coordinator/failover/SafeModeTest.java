@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Phase;
@@ -37,6 +38,17 @@ class SafeModeTest {
 
         assertThat(policy(cluster).armed()).isTrue();
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Placed.class);
+    }
+
+    @Test
+    void lostSettingsBeginFromTheDefaultsThatABackupLeavesOut() {
+        ClusterModel cluster = ClusterModel.of(2).ticks(1).settings(ClusterSettings.UNSTORED);
+
+        cluster.host("hv2").remembersOtherRecords();
+        cluster.ticks(2);
+
+        assertThat(ClusterSettings.SETTINGS.differences(cluster.settings(), ClusterSettings.DEFAULTS))
+                .isEmpty();
     }
 
     @Test
