@@ -148,7 +148,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a VM that fits nowhere takes nobody's room",
                             "engine.placement.WhatIf",
-                            "rank(demand, plan).compareTo(own) < 0",
+                            "demand.priority().compareTo(own) < 0",
                             "false")),
             Map.entry(
                     "no-preemption-for-a-doubtful-start.yaml",
@@ -406,9 +406,9 @@ class RegressionsTest {
                     "room-of-a-vm-that-waits-is-taken.yaml",
                     new PlantedMistake(
                             "a VM that waits for another keeps its room",
-                            "engine.placement.WhatIf",
-                            "mayWait(placed.demand())",
-                            "false")),
+                            "engine.placement.StartRounds",
+                            "held.isEmpty()",
+                            "true")),
             Map.entry(
                     "preempted-vm-spares-a-dependency.yaml",
                     new PlantedMistake(
@@ -430,10 +430,18 @@ class RegressionsTest {
             Map.entry(
                     "dependency-takes-the-room-first.yaml",
                     new PlantedMistake(
-                            "a dependency has only its own priority",
-                            "engine.placement.WhatIf",
-                            "vm.startAfter().stream().anyMatch(names::contains)",
-                            "false")),
+                            "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),
+            Map.entry(
+                    "folder-is-lost-as-the-guard-starts.yaml",
+                    new PlantedMistake(
+                            "a guard has no list until it first polls",
+                            "node.guard.GuardList",
+                            "agents.get().orElse(ProtectedGuests.NONE)",
+                            "ProtectedGuests.NONE")),
+            Map.entry(
+                    "plan-changes-without-a-waiting-vm.yaml",
+                    new PlantedMistake(
+                            "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),
             Map.entry(
                     "start-after-the-lease.yaml",
                     new PlantedMistake(

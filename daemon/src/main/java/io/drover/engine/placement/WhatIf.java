@@ -15,11 +15,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiFunction;
-import java.util.function.BinaryOperator;
 import java.util.function.Function;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /** Plans the failovers that have not happened yet. No VM is promised a place for which others would have to move aside. Used by one thread. */
@@ -84,30 +81,27 @@ public final class WhatIf {
      * Where a VM would go.
      *
      * @param isBound whether its possible owners or the rules leave it no host, whatever the hosts have
-     * @param rival a VM of at least its priority that fits nowhere, and could get this one's room if others moved aside
+     * @param rival a VM that fits nowhere, and could get this one's room if others moved aside or had to start after it
      */
     public record Prospect(Choice choice, boolean isBound, Optional<VmSpec> rival) {}
 
     /**
      * Returns where each VM of a node would go if it had to leave.
      *
-     * @param makingRoom plans as the coordinator does if a VM is left out. That promises no host to a VM, but may cost one its place
+     * @param rounds the plans of the coordinator if a VM is left out. They promise no host to a VM, but may cost one its place
      * @param preemptible the bytes that shutting lesser VMs down could free for a VM of a priority; the same holds for them
      */
-    public Map<VmId, Prospect> prospectsOn(
-            NodeId node,
-            BiFunction<List<Host>, List<Demand>, Solution> makingRoom,
-            ToLongFunction<Priority> preemptible) {
+    public Map<VmId, Prospect> prospectsOn(NodeId node, StartRounds rounds, ToLongFunction<Priority> preemptible) {
         Solution plan = plan(List.of(node));
         boolean mayChange = !plan.placed().isEmpty()
                 && plan.left().stream().anyMatch(demand -> Placement.isPossible(demand, plan.hosts(), affinity));
-        Solution fuller = mayChange ? plan(List.of(node), makingRoom) : plan;
+        List<Solution> later = mayChange ? laterPlans(List.of(node), rounds) : List.of(plan);
         Map<VmId, Prospect> prospects = new HashMap<>();
         Map<Priority, Optional<VmSpec>> rivals = new EnumMap<>(Priority.class);
         plan.placed().forEach(placed -> {
             Optional<VmSpec> rival = rivals.computeIfAbsent(
-                            placed.demand().priority(), own -> rival(plan, fuller, own, preemptible))
-                    .or(() -> successor(placed.demand(), plan, fuller));
+                            placed.demand().priority(), own -> rival(plan, later.get(0), own, preemptible))
+                    .or(() -> successor(placed.demand(), plan, later));
             Prospect prospect = new Prospect(new Choice.Chosen(placed.target(), ""), false, rival);
             placed.demand().party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         });
@@ -124,9 +118,14 @@ public final class WhatIf {
         return prospects;
     }
 
+    private List<Solution> laterPlans(List<NodeId> lost, StartRounds rounds) {
+        List<Host> rest = rest(lost);
+        return rounds.plans(rest, demands(lost, rest));
+    }
+
     private Optional<VmSpec> rival(Solution plan, Solution fuller, Priority own, ToLongFunction<Priority> preemptible) {
         return plan.left().stream()
-                .filter(demand -> rank(demand, plan).compareTo(own) < 0)
+                .filter(demand -> demand.priority().compareTo(own) < 0)
                 .filter(demand -> demand.memory() <= roomFor(demand, plan) + preemptible.applyAsLong(demand.priority()))
                 .filter(demand ->
                         !isBarred(demand, plan.hosts()) || !fuller.left().contains(demand))
@@ -134,39 +133,21 @@ public final class WhatIf {
                 .findFirst();
     }
 
-    /** Returns an equally important VM that the fuller plan places instead of this demand. */
-    private static Optional<VmSpec> successor(Demand demand, Solution plan, Solution fuller) {
-        if (!fuller.left().contains(demand)) {
-            return Optional.empty();
-        }
-        return plan.left().stream()
-                .filter(other ->
-                        other.priority() == demand.priority() && !fuller.left().contains(other))
+    /** Returns a VM that this plan leaves out, and that a later one places while it leaves out this demand. */
+    private static Optional<VmSpec> successor(Demand demand, Solution plan, List<Solution> later) {
+        return later.stream()
+                .filter(other -> other.left().contains(demand))
+                .flatMap(other ->
+                        plan.left().stream().filter(rival -> !other.left().contains(rival)))
                 .map(Demand::first)
                 .findFirst();
     }
 
-    /** A VM is placed as early as the most important one that starts after it. */
-    private static Priority rank(Demand demand, Solution plan) {
-        Set<VmId> names = demand.party().movers().stream().map(VmSpec::id).collect(Collectors.toSet());
-        return plan.placed().stream()
-                .flatMap(placed -> placed.demand().party().movers().stream())
-                .filter(vm -> vm.startAfter().stream().anyMatch(names::contains))
-                .map(VmSpec::priority)
-                .reduce(demand.priority(), BinaryOperator.minBy(Comparator.naturalOrder()));
-    }
-
-    /** A VM keeps no room while one that it starts after has none. */
-    private static boolean mayWait(Demand demand) {
-        return demand.party().movers().stream().anyMatch(vm -> !vm.startAfter().isEmpty());
-    }
-
-    /** Returns the memory of all hosts together that is free, or planned for VMs that are less important or may wait. */
+    /** Returns the memory of all hosts together that is free, or planned for VMs that are less important. */
     private static long roomFor(Demand demand, Solution plan) {
-        Priority rank = rank(demand, plan);
         return free(plan)
                 + plan.placed().stream()
-                        .filter(placed -> placed.demand().priority().compareTo(rank) > 0 || mayWait(placed.demand()))
+                        .filter(placed -> placed.demand().priority().compareTo(demand.priority()) > 0)
                         .mapToLong(placed -> placed.demand().memory())
                         .sum();
     }
@@ -229,25 +210,26 @@ public final class WhatIf {
     }
 
     private Solution plan(List<NodeId> lost) {
-        return plan(lost, (rest, demands) -> new Planner(rest, affinity, node -> List.of(), EFFORT).plan(demands));
+        List<Host> rest = rest(lost);
+        return new Planner(rest, affinity, node -> List.of(), EFFORT).plan(demands(lost, rest));
     }
 
-    private Solution plan(List<NodeId> lost, BiFunction<List<Host>, List<Demand>, Solution> planner) {
+    private List<Host> rest(List<NodeId> lost) {
         List<Host> rest = new ArrayList<>(hosts);
         rest.removeIf(host -> lost.contains(host.id()));
-        List<VmSpec> vms = new ArrayList<>();
-        lost.forEach(node -> vms.addAll(restarted.apply(node)));
         if (affinity.hasWideRules()) {
             hosts.stream()
                     .filter(host -> lost.contains(host.id()))
                     .flatMap(host -> remains(host).stream())
                     .forEach(rest::add);
         }
-        return planner.apply(rest, demands(vms, rest));
+        return rest;
     }
 
     /** A group fails over without a member that cannot leave its host. */
-    private List<Demand> demands(List<VmSpec> vms, List<Host> rest) {
+    private List<Demand> demands(List<NodeId> lost, List<Host> rest) {
+        List<VmSpec> vms = new ArrayList<>();
+        lost.forEach(node -> vms.addAll(restarted.apply(node)));
         List<Demand> demands = new ArrayList<>();
         List<VmSpec> free = new ArrayList<>();
         for (VmSpec vm : vms) {

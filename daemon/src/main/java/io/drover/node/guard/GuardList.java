@@ -10,15 +10,16 @@ import java.util.function.Supplier;
  */
 public final class GuardList {
     private final Supplier<Optional<ProtectedGuests>> agents;
-    private volatile ProtectedGuests last = ProtectedGuests.NONE;
+    private volatile ProtectedGuests last;
 
     /**
-     * Creates a list that follows the agent's.
+     * Creates a list that follows the agent's, and reads it: the data folder may be lost before the first poll.
      *
      * @param agents reads the agent's list, and may block
      */
     public GuardList(Supplier<Optional<ProtectedGuests>> agents) {
         this.agents = agents;
+        this.last = agents.get().orElse(ProtectedGuests.NONE);
     }
 
     /** Reads the list anew. */

@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
+import io.drover.engine.placement.StartRounds;
 import io.drover.engine.placement.WhatIf;
 import io.drover.model.DesiredState;
 import io.drover.model.Doubt;
@@ -120,7 +121,11 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
     private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses) {
         Map<VmId, WhatIf.Prospect> prospects = losses.prospectsOn(
                 node,
-                (hosts, demands) -> RoomMaking.plan(round, hosts, demands),
+                new StartRounds(
+                        (hosts, demands) -> RoomMaking.plan(round, hosts, demands),
+                        name -> round.vm(name)
+                                .filter(vm -> waitsForHost(round, vm))
+                                .isPresent()),
                 priority -> preemptible(round.view(), node, priority));
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
         List<VmRecord> vms = wanted(round.view(), node);
@@ -140,6 +145,10 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                         && Objects.requireNonNull(alone.get(vm.id())).isPossible())
                 .forEach(vm -> heldBack(round, vm, alone).ifPresent(outlook -> outlooks.put(vm.id(), outlook)));
         return outlooks;
+    }
+
+    private static boolean waitsForHost(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, vm);
     }
 
     private static long preemptible(ClusterView view, NodeId lost, Priority priority) {
@@ -181,7 +190,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return round.affinity()
                 .tiedTo(vm.id())
                 .flatMap(name -> round.vm(name).stream())
-                .filter(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other))
+                .filter(other -> waitsForHost(round, other))
                 .findFirst()
                 .map(other -> Outlook.forbidden(Obstacles.partnerWaits(vm.id(), other.id())));
     }
