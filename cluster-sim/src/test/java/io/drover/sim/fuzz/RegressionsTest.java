@@ -439,6 +439,13 @@ class RegressionsTest {
                             "agents.get().orElse(ProtectedGuests.NONE)",
                             "ProtectedGuests.NONE")),
             Map.entry(
+                    "unprotected-vm-is-also-saved.yaml",
+                    new PlantedMistake(
+                            "a lack of protection hides a worse problem",
+                            "engine.coordinator.status.VmProblems",
+                            "return ofRecord(vm, condition, view)",
+                            "return ofRecord(vm, condition, view).or(() -> ofCare(vm))")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

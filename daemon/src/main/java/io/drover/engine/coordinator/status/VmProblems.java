@@ -40,10 +40,11 @@ final class VmProblems {
 
     private VmProblems() {}
 
-    /** Returns the problem of a VM that has been in its state since a time. */
+    /** Returns the worst problem of a VM that has been in its state since a time. */
     static Optional<Fault> of(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
+                .or(() -> ofCare(vm))
                 .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
     }
 
@@ -72,8 +73,14 @@ final class VmProblems {
             Fault fault = fault(FaultKind.VM_UNMONITORED, vm, condition);
             return Optional.of(fault.cause() == Cause.HOST_DOWN ? fault.withRemedy(FaultRemedy.CONFIRM_DEAD) : fault);
         }
+        return Optional.empty();
+    }
+
+    private static Optional<Fault> ofCare(VmRecord vm) {
         boolean lacksCare = vm.spec().care() == Care.PROTECTED && !vm.spec().isProtected();
-        return lacksCare && isWanted ? Optional.of(FaultCatalog.vmUnprotected(vm.spec())) : Optional.empty();
+        return lacksCare && vm.desired() == DesiredState.RUNNING
+                ? Optional.of(FaultCatalog.vmUnprotected(vm.spec()))
+                : Optional.empty();
     }
 
     /** Returns the problem of a VM that is wanted and has a host, but does not execute or answer. */
