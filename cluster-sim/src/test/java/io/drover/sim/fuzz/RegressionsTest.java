@@ -446,6 +446,13 @@ class RegressionsTest {
                             "return ofRecord(vm, condition, view)",
                             "return ofRecord(vm, condition, view).or(() -> ofCare(vm))")),
             Map.entry(
+                    "dependency-dies-before-the-claim.yaml",
+                    new PlantedMistake(
+                            "a VM that had a host needs no dependency",
+                            "engine.coordinator.scheduling.targets.Starts",
+                            "StartOrder.awaited(round, vm.spec()).isPresent()",
+                            "false")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

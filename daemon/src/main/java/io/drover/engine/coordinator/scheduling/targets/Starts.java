@@ -300,6 +300,13 @@ public final class Starts {
         if (!(Whereabouts.of(round.view(), vm.id(), Optional.empty()) instanceof Whereabouts.Off)) {
             return;
         }
+        if (StartOrder.awaited(round, vm.spec()).isPresent()) {
+            // A VM that it starts after has gone down since, so it waits for that one again.
+            round.put(
+                    vm.stopped(owner),
+                    Reason.of(Severity.INFO, EventKind.VM, vm.id(), "is taken from " + owner + ", which " + why));
+            return;
+        }
         Set<NodeId> others = new HashSet<>(barred);
         others.add(owner);
         if (Destinations.toStart(round, vm, others, Optional.empty()) instanceof Choice.Chosen chosen) {
