@@ -48,6 +48,7 @@ final class Joining {
     private final Runnable keptOut;
     private final ExitListener ending;
     private long incarnation;
+    private boolean isStopped;
     private Optional<Candidate.Refusal> refusal = Optional.empty();
     private Instant refusedSince = Instant.MIN;
     private Instant lastAgain = Instant.MIN;
@@ -105,11 +106,22 @@ final class Joining {
         }
     }
 
+    /** Gives up joining, also if the answer is on its way. A new incarnation would hand back the last one's promises. */
+    void stop() {
+        isStopped = true;
+    }
+
     private void join() {
+        if (isStopped) {
+            return;
+        }
         Membership.Listener superseded = why -> loop.execute(() -> superseded(why));
         loop.when(
                 ports.coordination().membership().join(self.candidate(incarnation), self::announcement, superseded),
                 (record, failure) -> {
+                    if (isStopped) {
+                        return;
+                    }
                     if (failure != null && Failures.cause(failure) instanceof NotAdmittedException refused) {
                         refused(refused.refusal());
                     } else if (failure != null) {

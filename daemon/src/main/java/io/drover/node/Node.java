@@ -38,7 +38,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -393,9 +392,15 @@ public final class Node {
      * recorded so that it does not have to be proved.
      */
     public CompletionStage<Stopped> stop() {
-        CompletionStage<Set<NodeId>> leaving =
-                isMember && !leave.isLeaving() ? prepareAbsence() : CompletableFuture.completedStage(Set.of());
-        return leaving.thenCompose(others -> isMember
+        // An agent that has not joined yet may still renew the lease of the last one.
+        boolean hasInherited = keeper == null && lease.keeper().incarnation() > 0;
+        if (hasInherited) {
+            joining.stop();
+        }
+        CompletionStage<Set<NodeId>> leaving = (isMember || hasInherited) && !leave.isLeaving()
+                ? prepareAbsence()
+                : CompletableFuture.completedStage(Set.of());
+        return leaving.thenCompose(others -> isMember || hasInherited
                         ? departure.awaitOthers(lease.keeper().terms().duration(), others)
                         : CompletableFuture.completedStage(null))
                 .thenCompose(unused -> departure.othersStay())
@@ -405,11 +410,11 @@ public final class Node {
     /** Sees to it that the guests run on until the next agent starts. Completes with the nodes that stop too. */
     private CompletionStage<Set<NodeId>> prepareAbsence() {
         // Agents that stop at the same time stay, and keep ZooKeeper up, until this one has its promises.
-        CompletionStage<Void> promised = Objects.requireNonNull(keeper)
-                .standDown()
-                .thenCompose(unused -> isEmpty() ? CompletableFuture.completedStage(null) : guestsGoOn());
+        CompletionStage<Void> stoodDown = keeper == null ? CompletableFuture.completedStage(null) : keeper.standDown();
+        CompletionStage<Void> promised =
+                stoodDown.thenCompose(unused -> isEmpty() ? CompletableFuture.completedStage(null) : guestsGoOn());
         return departure
-                .announce(incarnation)
+                .announce(isMember ? incarnation : lease.keeper().incarnation())
                 .thenCompose(unused -> promised)
                 .thenCompose(unused -> departure.othersLeaving())
                 // They cannot tell that an empty node needs no lease.
