@@ -453,6 +453,27 @@ class RegressionsTest {
                             "StartOrder.awaited(round, vm.spec()).isPresent()",
                             "false")),
             Map.entry(
+                    "host-is-cut-off-after-a-move-by-hand.yaml",
+                    new PlantedMistake(
+                            "a guest that was saved for the lease is never a stray",
+                            "engine.agent.OutsideActs",
+                            "(isHeld || wasOffAtStart)",
+                            "wasOffAtStart")),
+            Map.entry(
+                    "host-dies-after-a-move-by-hand.yaml",
+                    new PlantedMistake(
+                            "a guest that is off is never a stray",
+                            "engine.agent.OutsideActs",
+                            "(isHeld || wasOffAtStart)",
+                            "isHeld")),
+            Map.entry(
+                    "agent-stops-before-it-has-joined.yaml",
+                    new PlantedMistake(
+                            "only a member asks for the long promise",
+                            "node.Node",
+                            "keeper == null && lease.keeper().incarnation() > 0",
+                            "false")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

@@ -91,8 +91,29 @@ final class OutsideActs {
         // VM.
         boolean hasJustCome = vm.presence.hasArrived() && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED));
         boolean isPausedByHand = vm.is(GuestState.PAUSED) && !selfFencing.isHeldHere(vm);
-        return (vm.is(GuestState.RUNNING) || hasJustCome || isPausedByHand)
+        return (vm.is(GuestState.RUNNING)
+                        || hasJustCome
+                        || isPausedByHand
+                        || isFoundAgain(vm, vm.record().record()))
                 && !vm.record().record().phase().nodes().contains(core.self);
+    }
+
+    /**
+     * Whether a VM that its last host misses is here, and has stopped with this host's lease or power before the cluster
+     * heard of the move. A copy that a failover has left behind has another definition.
+     */
+    private boolean isFoundAgain(TrackedVm vm, VmRecord record) {
+        GuestStatus guest = vm.guest();
+        boolean isHeld = selfFencing.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.saver == Saver.LEASE);
+        boolean wasOffAtStart = vm.is(GuestState.OFF) && !vm.presence.hasArrived();
+        return record.outsideAct()
+                        .filter(act ->
+                                act.kind() == Kind.TAKEN_AWAY && !act.node().equals(core.self))
+                        .isPresent()
+                && core.copiesDefinitions()
+                && guest != null
+                && guest.definition().equalsIgnoreCase(record.spec().definition())
+                && (isHeld || wasOffAtStart);
     }
 
     /**

@@ -79,10 +79,21 @@ public final class Strays {
                         .isPresent();
     }
 
+    /** A guest that is off does not show that the VM has moved there. Only the word of all other hosts does. */
+    private static boolean mayBeElsewhere(ClusterView view, VmRecord vm, NodeView finder) {
+        return view.nodes().values().stream()
+                .filter(node -> !node.record().witness() && !node.id().equals(finder.id()))
+                .anyMatch(node -> !NodeStates.isHeard(node, view.now())
+                        || node.guest(vm.id())
+                                .filter(guest -> guest.state() != GuestState.OFF)
+                                .isPresent());
+    }
+
     private static void give(Round round, VmRecord vm, NodeView finder) {
         GuestReport guest = finder.guest(vm.id()).orElseThrow();
         boolean wasOff = vm.desired() == DesiredState.OFF;
-        if (wasOff && !guest.isInMemory()) {
+        if ((wasOff && !guest.isInMemory())
+                || (guest.state() == GuestState.OFF && mayBeElsewhere(round.view(), vm, finder))) {
             return;
         }
         VmRecord wanted = vm.withDesired(DesiredState.RUNNING)

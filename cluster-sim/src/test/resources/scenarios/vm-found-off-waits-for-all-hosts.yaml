@@ -1,0 +1,21 @@
+# vm2 is found on node1, but off. While node3 is silent, it may have been moved on and run there, so it is not started.
+name: a VM that is found off waits for the word of all hosts
+seed: 272547
+nodes: {count: 3}
+registrations: true
+atomicSwitchOver: true
+settings: {lease.blip: 10s}
+vms:
+  - {name: vm1, owner: node1}
+  - {name: vm2, owner: node2}
+  - {name: vm3, owner: node3}
+timeline:
+  - {at: 20s, commitUpgrade: {}}
+  - {at: 60s, moveByHand: {vm: vm2, to: node1}}
+  - {at: 63s, power: {node: node1, on: false}}
+  - {at: 240s, network: {node: node3, up: false}}
+  - {at: 243s, power: {node: node1, on: true}}
+until: 6m
+expect:
+  vms:
+    vm2: {state: waiting}
