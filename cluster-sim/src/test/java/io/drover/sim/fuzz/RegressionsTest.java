@@ -474,6 +474,13 @@ class RegressionsTest {
                             "keeper == null && lease.keeper().incarnation() > 0",
                             "false")),
             Map.entry(
+                    "vm-arrives-before-the-settings-are-read.yaml",
+                    new PlantedMistake(
+                            "an agent acts before it knows the feature level",
+                            "engine.agent.VmReconciler",
+                            "core.isFollowing && core.hasSettings",
+                            "core.isFollowing")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

@@ -45,6 +45,10 @@ final class CoreState {
 
     /** Whether the assignments have been read. */
     boolean isFollowing;
+
+    /** Whether the settings have been read. Until then the feature level is unknown, and with it what a record means. */
+    boolean hasSettings;
+
     /** Until this time, calls by an earlier process whose state this node has lost may still take effect. */
     Instant forgottenCallsUntil = Instant.MIN;
     /** Id of the last answered poll; 0 if none. */

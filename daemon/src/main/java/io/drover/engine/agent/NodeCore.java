@@ -228,6 +228,7 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.SettingsRead read) {
             if (watched.isAnswered(WatchedRecord.SETTINGS, read.id())) {
                 core.settings = read.settings();
+                core.hasSettings = true;
                 core.allChanged();
             }
         } else if (event instanceof NodeEvent.NodeRead read) {

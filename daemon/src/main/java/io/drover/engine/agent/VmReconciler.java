@@ -84,7 +84,8 @@ final class VmReconciler {
         if (seen != null && vm.pending.isShuttingDown() && core.isPlacedHere(seen) && Duties.isToRun(seen.record())) {
             results.callOff(vm);
         }
-        if (seen == null || vm.pending.isBusy() || vm.reading.isUnderWay() || core.isBlind(vm) || !core.isFollowing) {
+        boolean isInformed = core.isFollowing && core.hasSettings;
+        if (seen == null || vm.pending.isBusy() || vm.reading.isUnderWay() || core.isBlind(vm) || !isInformed) {
             return;
         }
         vm.isEvaluatedAtEachPoll = false;
