@@ -18,6 +18,7 @@ import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -58,7 +59,10 @@ public final class Node {
 
     private static final Duration ASK_HYPERVISOR = Duration.ofSeconds(1);
 
-    private static final Duration LAST_PROMISE = Duration.ofSeconds(1);
+    /** How long a stopping agent waits for the long promise: while its lease lasts, within these bounds. */
+    private static final Duration PROMISE_WAIT_LEAST = Duration.ofSeconds(1);
+
+    private static final Duration PROMISE_WAIT_MOST = Duration.ofSeconds(10);
 
     private final Identity self;
     private final NodePorts ports;
@@ -427,7 +431,9 @@ public final class Node {
     private CompletionStage<Void> guestsGoOn() {
         CompletableFuture<Void> promised = new CompletableFuture<>();
         loop.when(lease.keeper().goAway(), (done, failure) -> promised.complete(null));
-        loop.after(LAST_PROMISE, () -> promised.complete(null));
+        // The agent may be stopped during a blip of the network.
+        Duration left = TimeOrder.shorter(lease.keeper().left().orElse(Duration.ZERO), PROMISE_WAIT_MOST);
+        loop.after(TimeOrder.longer(left, PROMISE_WAIT_LEAST), () -> promised.complete(null));
         return promised;
     }
 
