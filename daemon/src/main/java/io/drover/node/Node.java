@@ -498,8 +498,8 @@ public final class Node {
         }
 
         @Override
-        public boolean reachesShares(VmSpec vm) {
-            return reporting.reachesShares(vm);
+        public boolean isOnShare(VmSpec vm) {
+            return reporting.isOnShare(vm);
         }
     }
 }

@@ -19,7 +19,6 @@ import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalNote;
 import io.drover.model.RenewalSeen;
 import io.drover.model.ResourceReport;
-import io.drover.model.ShareReach;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.node.guests.GuestKeeper;
@@ -138,12 +137,9 @@ final class Reporting {
         featureLevel = level;
     }
 
-    /** See {@link GuestKeeper.Neighbourhood#reachesShares}. */
-    boolean reachesShares(VmSpec vm) {
-        HostAbilities host = shares.addTo(HostAbilities.UNKNOWN);
-        return host.sharesOf(vm).stream()
-                .map(host::reach)
-                .allMatch(reach -> reach.isReached() || reach.equals(ShareReach.DENIED));
+    /** See {@link GuestKeeper.Neighbourhood#isOnShare}. */
+    boolean isOnShare(VmSpec vm) {
+        return !shares.addTo(HostAbilities.UNKNOWN).sharesOf(vm).isEmpty();
     }
 
     /** Sets the listener for the coordinator's replies. */

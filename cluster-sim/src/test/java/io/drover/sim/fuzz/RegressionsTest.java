@@ -481,6 +481,13 @@ class RegressionsTest {
                             "core.isFollowing && core.hasSettings",
                             "core.isFollowing")),
             Map.entry(
+                    "share-answers-without-the-files-of-a-vm.yaml",
+                    new PlantedMistake(
+                            "a file that a share withholds is the VM's own fault",
+                            "node.guests.ActionRunner",
+                            "isOnShare.test(vm)",
+                            "false")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

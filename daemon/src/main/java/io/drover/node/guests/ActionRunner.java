@@ -54,7 +54,7 @@ final class ActionRunner {
     private final NodeObserver observer;
     private final Log log;
     private final Irreversible irreversible;
-    private final Predicate<VmId> reachesShares;
+    private final Predicate<VmId> isOnShare;
     private final Consumer<NodeEvent> back;
     /** Stops in progress, by ID. */
     private final Map<Long, Stop> stops = new HashMap<>();
@@ -64,11 +64,11 @@ final class ActionRunner {
     /**
      * Creates a runner.
      *
-     * @param reachesShares see {@link GuestKeeper.Neighbourhood#reachesShares}
+     * @param isOnShare see {@link GuestKeeper.Neighbourhood#isOnShare}
      * @param back receives outcomes
      */
-    ActionRunner(KeeperPorts ports, LeasePermits permits, Predicate<VmId> reachesShares, Consumer<NodeEvent> back) {
-        this.reachesShares = reachesShares;
+    ActionRunner(KeeperPorts ports, LeasePermits permits, Predicate<VmId> isOnShare, Consumer<NodeEvent> back) {
+        this.isOnShare = isOnShare;
         this.self = ports.self();
         this.loop = ports.loop();
         this.store = ports.store();
@@ -316,8 +316,8 @@ final class ActionRunner {
             FailureKind kind = switch (known.kind()) {
                 case STORAGE_LOCKED -> FailureKind.STORAGE_LOCKED;
                 case STORAGE_AWAY -> FailureKind.STORAGE_AWAY;
-                // A file that is missing from a share which answers is the VM's own fault.
-                case STORAGE_UNREACHABLE -> reachesShares.test(vm) ? FailureKind.OTHER : FailureKind.STORAGE_AWAY;
+                // A file server may answer and still withhold a VM's files, and nothing tells when that ends.
+                case STORAGE_UNREACHABLE -> isOnShare.test(vm) ? FailureKind.STORAGE_AWAY : FailureKind.OTHER;
                 case IMPORT_FAILED -> FailureKind.IMPORT_FAILED;
                 case UNREACHABLE -> FailureKind.HOST_SILENT;
                 case OUT_OF_MEMORY -> FailureKind.NO_MEMORY;

@@ -98,8 +98,8 @@ public final class GuestKeeper {
         /** Signals that the node gained or lost its lease. */
         void leaseIs(boolean isHeld);
 
-        /** Returns false if the last look at a share of the VM has found nothing there. */
-        boolean reachesShares(VmSpec vm);
+        /** Returns whether a VM has files on a share. */
+        boolean isOnShare(VmSpec vm);
     }
 
     /** Creates a keeper for the lease's incarnation. It is idle until {@link #start}. */
@@ -117,7 +117,7 @@ public final class GuestKeeper {
                 ports.moves().hasRegistrations(),
                 localFolder);
         this.permits = new LeasePermits(lease::state);
-        this.runner = new ActionRunner(ports, permits, this::reachesShares, this::feed);
+        this.runner = new ActionRunner(ports, permits, this::isOnShare, this::feed);
         this.wake = new Alarm(loop, this::wakeUp);
         this.assignments = RecordKey.assignmentsOf(ports.self());
         this.node = RecordKey.of(ports.self());
@@ -145,10 +145,10 @@ public final class GuestKeeper {
         endings.add(watch::close);
     }
 
-    private boolean reachesShares(VmId vm) {
+    private boolean isOnShare(VmId vm) {
         return core.record(vm)
-                .map(seen -> others.reachesShares(seen.record().spec()))
-                .orElse(true);
+                .map(seen -> others.isOnShare(seen.record().spec()))
+                .orElse(false);
     }
 
     private void tick() {
