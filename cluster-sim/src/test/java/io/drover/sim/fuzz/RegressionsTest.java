@@ -488,6 +488,13 @@ class RegressionsTest {
                             "isOnShare.test(vm)",
                             "false")),
             Map.entry(
+                    "late-save-outlives-its-agent.yaml",
+                    new PlantedMistake(
+                            "a call to save is forgotten with its agent",
+                            "node.guests.GuestKeeper",
+                            "lease.keeper().noteSave(call.vm());",
+                            "")),
+            Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),

@@ -186,6 +186,8 @@ public final class NodeCore {
             core.allChanged();
         } else if (event instanceof NodeEvent.PausedByGuard paused) {
             core.tracked(paused.vm()).hold.pausedByGuard();
+        } else if (event instanceof NodeEvent.SaveWasAsked save) {
+            core.tracked(save.vm()).mayBeSavedUntil = core.in(Timeouts.LATE_EFFECT.minus(save.ago()));
         } else if (event instanceof NodeEvent.HeldForLease held) {
             selfFencing.wasHeld(core.tracked(held.vm()));
         } else if (event instanceof NodeEvent.Surveyed surveyed) {

@@ -11,6 +11,7 @@ import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -186,6 +187,9 @@ public sealed interface NodeEvent {
 
     /** A guest was paused or saved for the lease, perhaps before this agent began. Follows each poll that finds it so. */
     record HeldForLease(VmId vm) implements Recurring {}
+
+    /** An agent of this host has asked for a guest to be saved, so long ago. Precedes each poll that finds it saved. */
+    record SaveWasAsked(VmId vm, Duration ago) implements Recurring {}
 
     /** The coordinator says that the source of this attempt is gone, so no offer will come. */
     record SourceGone(VmId vm, OperationId operation, int attempt) implements Recurring {}

@@ -51,6 +51,11 @@ public final class GuardPage {
 
     private static final int AT_PAUSED = 152;
 
+    /** From here to the held guests, each word is zero, or has a guest's hash and the second of a call to save it. */
+    private static final int AT_SAVES = 256;
+
+    private static final int SAVES = 32;
+
     /** From here to the end of the page, each word is zero or names a guest that was paused or saved for the lease. */
     private static final int AT_HELD_GUESTS = 512;
 
@@ -184,6 +189,32 @@ public final class GuardPage {
             }
         }
         return held;
+    }
+
+    /**
+     * Records that the agent asks for a guest to be saved, for a later agent that sees the call take effect. It may
+     * replace the note of another guest.
+     *
+     * @param now monotonic nanoseconds
+     */
+    public void noteSave(VmId vm, long now) {
+        set(saveSlot(vm), (long) vm.value().hashCode() << Integer.SIZE | Integer.toUnsignedLong(second(now)));
+    }
+
+    /** Returns how long ago an agent last asked for a guest to be saved, in whole seconds; empty if that is not noted. */
+    public Optional<Duration> sinceSave(VmId vm, long now) {
+        long word = get(saveSlot(vm));
+        return word != 0 && (int) (word >> Integer.SIZE) == vm.value().hashCode()
+                ? Optional.of(Duration.ofSeconds(second(now) - (int) word))
+                : Optional.empty();
+    }
+
+    private static int saveSlot(VmId vm) {
+        return AT_SAVES + Math.floorMod(vm.value().hashCode(), SAVES) * Long.BYTES;
+    }
+
+    private static int second(long nanos) {
+        return (int) Duration.ofNanos(nanos).toSeconds();
     }
 
     /** Returns whether the agent stopped on request and has not restarted. */

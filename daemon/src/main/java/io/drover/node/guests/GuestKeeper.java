@@ -8,6 +8,8 @@ import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestControl;
+import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.GuestWait;
 import io.drover.model.HostAbilities;
@@ -256,6 +258,13 @@ public final class GuestKeeper {
     }
 
     private void give(NodeEvent event) {
+        if (event instanceof NodeEvent.Looked looked) {
+            looked.guests().stream()
+                    .filter(guest -> guest.state() == GuestState.SAVED)
+                    .map(GuestStatus::vm)
+                    .forEach(vm ->
+                            lease.keeper().sinceSave(vm).ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
+        }
         List<NodeDecision> decisions = core.on(event, loop.instant());
         decisions.forEach(this::carryOut);
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.
@@ -290,6 +299,9 @@ public final class GuestKeeper {
         } else if (decision instanceof NodeDecision.Rejoin rejoin) {
             others.rejoin(rejoin.why());
         } else {
+            if (decision instanceof NodeDecision.Control call && call.action() == GuestControl.SAVE) {
+                lease.keeper().noteSave(call.vm());
+            }
             runner.carryOut(decision);
         }
     }

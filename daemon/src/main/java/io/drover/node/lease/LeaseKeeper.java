@@ -372,6 +372,16 @@ public final class LeaseKeeper {
         page.noteHeld(vm);
     }
 
+    /** See {@link GuardPage#noteSave}. */
+    public void noteSave(VmId vm) {
+        page.noteSave(vm, loop.nanos());
+    }
+
+    /** See {@link GuardPage#sinceSave}. */
+    public Optional<Duration> sinceSave(VmId vm) {
+        return page.sinceSave(vm, loop.nanos());
+    }
+
     /** See {@link GuardPage#keepHeld}. */
     List<VmId> keepHeld(List<VmId> guests) {
         return page.keepHeld(guests);
