@@ -92,7 +92,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a stray that is saved was saved by a person",
                             "engine.agent.OutsideActs",
-                            "vm.saver == Saver.LEASE",
+                            "record.has(Kind.SAVED) && vm.saver == Saver.LEASE",
                             "false")),
             Map.entry(
                     "guard-pauses-a-vm-that-was-resumed-by-hand.yaml",
