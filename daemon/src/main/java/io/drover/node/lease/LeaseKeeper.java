@@ -191,6 +191,8 @@ public final class LeaseKeeper {
     public void resume(long recorded) {
         loop.execute(() -> {
             if (holder.incarnation() == 0 && guard.incarnation() == recorded) {
+                // The next agent may start while the records cannot be read.
+                keep(kept.joined(recorded));
                 renewAs(recorded);
             }
         });

@@ -46,7 +46,7 @@ public interface Disk {
      * The parameters a node renews its lease with. They are only a convenience, so that an agent restarted while the
      * coordination service is down keeps its guests. The voters reject wrong values.
      *
-     * @param incarnation the last incarnation that joined since the host booted; 0 if none
+     * @param incarnation the last incarnation that joined or was resumed since the host booted; 0 if none
      * @param lastIncarnation the last incarnation that joined in any boot
      * @param voters the voter set last used
      * @param terms the last known lease terms

@@ -74,6 +74,8 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         second.resume(4);
 
         assertThat(second.state(4)).isEqualTo(LeaseState.HELD);
+        restart(BOOT);
+        assertThat(keeper().incarnation()).isEqualTo(4);
     }
 
     @Test
