@@ -78,7 +78,10 @@ public final class RuleRepair {
                 .toList();
         SortedSet<NodeId> nodes = new TreeSet<>();
         members.forEach(member -> nodes.addAll(member.phase().nodes()));
-        if (nodes.isEmpty()) {
+        // The hosts count a VM whose place is held already, and would have to find room for it twice.
+        boolean hasPlace = members.stream()
+                .anyMatch(member -> round.memoryKept(member.id()).isPresent());
+        if (nodes.isEmpty() || hasPlace) {
             return Stream.empty();
         }
         Stream<Demand> joining = nodes.stream()
@@ -94,10 +97,8 @@ public final class RuleRepair {
     }
 
     private static Optional<Demand> demand(Round round, List<VmRecord> movers, Set<NodeId> barred, Set<NodeId> only) {
-        // The hosts count a VM whose place is held already, and would have to find room for it twice.
-        boolean hasPlace =
-                movers.stream().allMatch(mover -> round.memoryKept(mover.id()).isPresent());
-        return !hasPlace && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
+        return !movers.isEmpty()
+                        && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
                 ? Optional.of(
                         new Demand(new Party(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
                 : Optional.empty();
