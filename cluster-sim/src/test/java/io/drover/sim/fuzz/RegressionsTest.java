@@ -204,8 +204,23 @@ class RegressionsTest {
                     new PlantedMistake(
                             "room is made for a VM whose place is held",
                             "engine.coordinator.scheduling.automatic.RuleRepair",
-                            "return !hasPlace &&",
-                            "return !movers.isEmpty() &&")),
+                            " || hasPlace",
+                            "")),
+            Map.entry(
+                    "no-room-made-for-the-group-of-a-held-place.yaml",
+                    new PlantedMistake(
+                            "a VM whose place is held looks for another place for its whole group",
+                            "engine.coordinator.scheduling.automatic.RuleRepair",
+                            "if (nodes.isEmpty() || hasPlace) {",
+                            "if (hasPlace) { return demand(round, members, nodes, Set.of()).stream(); }"
+                                    + " if (nodes.isEmpty()) {")),
+            Map.entry(
+                    "new-folder-restarts-without-records.yaml",
+                    new PlantedMistake(
+                            "the next agent does not hear of a resumed lease",
+                            "node.lease.LeaseKeeper",
+                            "keep(kept.joined(recorded));",
+                            "")),
             Map.entry(
                     "transfer-after-its-attempt.yaml",
                     new PlantedMistake(
@@ -457,15 +472,22 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a guest that was saved for the lease is never a stray",
                             "engine.agent.OutsideActs",
-                            "(isHeld || wasOffAtStart)",
-                            "wasOffAtStart")),
+                            "(isHeld || hasDied)",
+                            "hasDied")),
             Map.entry(
                     "host-dies-after-a-move-by-hand.yaml",
                     new PlantedMistake(
                             "a guest that is off is never a stray",
                             "engine.agent.OutsideActs",
-                            "(isHeld || wasOffAtStart)",
+                            "(isHeld || hasDied)",
                             "isHeld")),
+            Map.entry(
+                    "guest-crashes-after-a-move-by-hand.yaml",
+                    new PlantedMistake(
+                            "a guest that has just arrived is handed back",
+                            "engine.agent.OutsideActs",
+                            "vm.handOver.isHeld(core.now)",
+                            "false")),
             Map.entry(
                     "agent-stops-before-it-has-joined.yaml",
                     new PlantedMistake(

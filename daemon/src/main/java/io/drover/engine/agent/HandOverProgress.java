@@ -8,6 +8,16 @@ import java.time.Instant;
 final class HandOverProgress {
     private final Repetition tries = new Repetition(new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(60)));
     private Instant mayTakeEffectUntil = Instant.MIN;
+    private Instant heldUntil = Instant.MIN;
+
+    /** Keeps a registration that has just arrived here, whatever the record says meanwhile. */
+    void holdUntil(Instant end) {
+        heldUntil = end;
+    }
+
+    boolean isHeld(Instant now) {
+        return now.isBefore(heldUntil);
+    }
 
     void begins(Instant now) {
         mayTakeEffectUntil = now.plus(Timeouts.LATE_EFFECT);

@@ -438,6 +438,11 @@ public final class NodeCore {
         return late;
     }
 
+    /** Returns whether a registration has only just arrived, and is not passed on yet. */
+    public boolean holdsHandOver() {
+        return core.vms.values().stream().anyMatch(vm -> OutsideActs.mayHaveCrashedOnArrival(core, vm));
+    }
+
     /** Returns the clustered VMs that somebody else has brought here, with the generations of their records. */
     public SortedMap<VmId, Long> strays() {
         SortedMap<VmId, Long> strays = new TreeMap<>();

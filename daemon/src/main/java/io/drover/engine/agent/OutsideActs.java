@@ -30,6 +30,9 @@ final class OutsideActs {
     /** How often a stray's record is read. No assignment tells this node of a change. */
     private static final Duration READ_EVERY = Duration.ofSeconds(1);
 
+    /** How long an owner may take to miss a guest and to store that. */
+    private static final Duration MISSED_WITHIN = Duration.ofSeconds(5);
+
     private final CoreState core;
     private final SelfFencing selfFencing;
 
@@ -51,6 +54,7 @@ final class OutsideActs {
         } else if (!isFirstPoll) {
             vm.presence.arrived(core.lastId());
             vm.stay().isRegisteredAnew = true;
+            vm.handOver.holdUntil(core.in(MISSED_WITHIN));
         }
         if (before == null || now == null || before.state() != now.state()) {
             vm.sight.outdateSurveys(core.lastId());
@@ -80,6 +84,11 @@ final class OutsideActs {
         }
     }
 
+    /** Returns whether a guest that is off has come so lately that its owner may not have missed it yet. */
+    static boolean mayHaveCrashedOnArrival(CoreState core, TrackedVm vm) {
+        return vm.presence.hasArrived() && vm.is(GuestState.OFF) && vm.handOver.isHeld(core.now);
+    }
+
     /** Returns whether somebody else has brought the guest here, where its record does not place it. */
     boolean isStray(TrackedVm vm) {
         // A guest that runs under this lease cannot have been failed over, so it may well be the only one.
@@ -99,13 +108,14 @@ final class OutsideActs {
     }
 
     /**
-     * Whether a VM that its last host misses is here, and has stopped with this host's lease or power before the cluster
-     * heard of the move. A copy that a failover has left behind has another definition.
+     * Whether a VM that its last host misses is here, and has crashed or stopped with this host's lease or power before
+     * the cluster heard of the move. A copy that a failover has left behind has another definition.
      */
     private boolean isFoundAgain(TrackedVm vm, VmRecord record) {
         GuestStatus guest = vm.guest();
         boolean isHeld = selfFencing.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.saver == Saver.LEASE);
-        boolean wasOffAtStart = vm.is(GuestState.OFF) && !vm.presence.hasArrived();
+        boolean hasDied = vm.is(GuestState.OFF)
+                && !(vm.presence.hasArrived() && vm.local().isShutDown());
         return record.outsideAct()
                         .filter(act ->
                                 act.kind() == Kind.TAKEN_AWAY && !act.node().equals(core.self))
@@ -113,7 +123,7 @@ final class OutsideActs {
                 && core.copiesDefinitions()
                 && guest != null
                 && guest.definition().equalsIgnoreCase(record.spec().definition())
-                && (isHeld || wasOffAtStart);
+                && (isHeld || hasDied);
     }
 
     /**
@@ -143,6 +153,10 @@ final class OutsideActs {
             return phase instanceof Phase.Assigned && record.spec().isWatched()
                     ? store(record.stopped(core.self), "is not started, because it is only watched")
                     : Optional.empty();
+        } else if (phase instanceof Phase.Placed && mayHaveCrashedOnArrival(core, vm)) {
+            // If it were handed back, its owner could not tell it from a VM that a backup has restored.
+            vm.reading.plan(core.in(READ_EVERY));
+            return LEAVE_ALONE;
         }
         boolean isBusy = vm.isOff() && vm.waitsFor().isWaiting();
         boolean hasGivenWay = vm.is(Vitals.STALLED) && phase instanceof Phase.Stopped && Duties.isToRun(record);

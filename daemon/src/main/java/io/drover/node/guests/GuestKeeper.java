@@ -413,8 +413,8 @@ public final class GuestKeeper {
         return permits.issue();
     }
 
-    /** Returns whether no hypervisor call is in progress. */
+    /** Returns whether no hypervisor call is in progress, or held back for a moment. */
     public boolean isIdle() {
-        return runner.isIdle();
+        return runner.isIdle() && !core.holdsHandOver();
     }
 }
