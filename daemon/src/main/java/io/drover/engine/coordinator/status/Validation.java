@@ -124,7 +124,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 new StartRounds(
                         (hosts, demands) -> RoomMaking.plan(round, hosts, demands),
                         name -> round.vm(name)
-                                .filter(vm -> waitsForHost(round, vm))
+                                .filter(vm -> StartWishes.waitsForHost(round, vm))
                                 .isPresent()),
                 priority -> preemptible(round.view(), node, priority));
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
@@ -145,10 +145,6 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                         && Objects.requireNonNull(alone.get(vm.id())).isPossible())
                 .forEach(vm -> heldBack(round, vm, alone).ifPresent(outlook -> outlooks.put(vm.id(), outlook)));
         return outlooks;
-    }
-
-    private static boolean waitsForHost(Round round, VmRecord vm) {
-        return vm.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, vm);
     }
 
     private static long preemptible(ClusterView view, NodeId lost, Priority priority) {
@@ -190,7 +186,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return round.affinity()
                 .tiedTo(vm.id())
                 .flatMap(name -> round.vm(name).stream())
-                .filter(other -> waitsForHost(round, other))
+                .filter(other -> StartWishes.waitsForHost(round, other))
                 .findFirst()
                 .map(other -> Outlook.forbidden(Obstacles.partnerWaits(vm.id(), other.id())));
     }

@@ -93,7 +93,7 @@ public final class Failback {
     private static boolean hasWaitingPartner(Round round, VmId vm) {
         return round.affinity().group(vm).stream()
                 .flatMap(name -> round.vm(name).stream())
-                .anyMatch(other -> other.phase() instanceof Phase.Stopped && StartWishes.startsByItself(round, other));
+                .anyMatch(other -> StartWishes.waitsForHost(round, other));
     }
 
     /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */

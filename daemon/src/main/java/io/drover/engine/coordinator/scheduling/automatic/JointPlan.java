@@ -148,8 +148,7 @@ public final class JointPlan {
         return StartOrder.dependencies(round.view(), vm).stream()
                 .filter(name -> !placed.contains(name))
                 .flatMap(name -> round.vm(name).stream())
-                .noneMatch(other -> other.phase() instanceof Phase.Stopped
-                        && StartWishes.startsByItself(round, other)
+                .noneMatch(other -> StartWishes.waitsForHost(round, other)
                         && round.memoryKept(other.id()).isEmpty());
     }
 

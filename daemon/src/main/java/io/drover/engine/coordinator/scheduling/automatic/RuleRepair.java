@@ -173,8 +173,7 @@ public final class RuleRepair {
     }
 
     private static boolean waits(Round round, VmRecord vm) {
-        return vm.phase() instanceof Phase.Stopped
-                && StartWishes.startsByItself(round, vm)
+        return StartWishes.waitsForHost(round, vm)
                 && ShutdownRules.awaited(round, vm).isEmpty();
     }
 

@@ -6,6 +6,7 @@ import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationKind;
 import io.drover.model.OutsideAct;
+import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
@@ -28,6 +29,11 @@ public final class StartWishes {
                 && !vm.failed()
                 && withheld(vm).isEmpty()
                 && (vm.spec().priority() != Priority.NO_AUTO_START || isAskedFor(round, vm.id()));
+    }
+
+    /** Returns whether the VM has no host, and starts automatically as soon as one has room. */
+    public static boolean waitsForHost(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped && startsByItself(round, vm);
     }
 
     /** Returns why the cluster must not start a VM that should run. The reason begins with {@code waiting}. */
