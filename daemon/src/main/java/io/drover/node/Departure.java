@@ -12,6 +12,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.NodeRecord;
 import io.drover.model.TimeOrder;
+import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.PlannedAbsence;
 import io.drover.node.port.Loop;
 import java.time.Duration;
@@ -22,6 +23,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -39,6 +41,11 @@ final class Departure {
 
     /** Leaves the next agent time to start within the announced absence. */
     static final Duration VOTE_MOST = Duration.ofSeconds(45);
+
+    /** How long a stopping agent waits for the long promise: while its lease lasts, within these bounds. */
+    private static final Duration PROMISE_WAIT_LEAST = Duration.ofSeconds(1);
+
+    private static final Duration PROMISE_WAIT_MOST = Duration.ofSeconds(10);
 
     private static final Duration LOOK_AGAIN = Duration.ofMillis(100);
 
@@ -69,6 +76,38 @@ final class Departure {
     }
 
     /**
+     * Announces the stop, and sees to it that the guests run on until the next agent starts.
+     *
+     * @param incarnation the departing incarnation
+     * @param stoodDown completes when the agent changes no more guests
+     * @param isEmpty whether the host is known to have no guest in memory
+     * @return the other nodes that stop too
+     */
+    CompletionStage<Set<NodeId>> prepare(
+            LeaseKeeper lease, long incarnation, CompletionStage<Void> stoodDown, BooleanSupplier isEmpty) {
+        // Agents that stop at the same time stay, and keep ZooKeeper up, until this one has its promises.
+        CompletionStage<Void> promised = stoodDown.thenCompose(
+                unused -> isEmpty.getAsBoolean() ? CompletableFuture.completedStage(null) : guestsGoOn(lease));
+        return announce(incarnation)
+                .thenCompose(unused -> promised)
+                .thenCompose(unused -> othersLeaving())
+                // They cannot tell that an empty node needs no lease.
+                .thenCompose(others -> others.isEmpty() || !isEmpty.getAsBoolean()
+                        ? CompletableFuture.completedStage(others)
+                        : guestsGoOn(lease).thenApply(unused -> others));
+    }
+
+    /** Asks for promises that cover the agent's absence. Completes when they arrive or on timeout. */
+    private CompletionStage<Void> guestsGoOn(LeaseKeeper lease) {
+        CompletableFuture<Void> promised = new CompletableFuture<>();
+        loop.when(lease.goAway(), (done, failure) -> promised.complete(null));
+        // The agent may be stopped during a blip of the network.
+        Duration left = TimeOrder.shorter(lease.left().orElse(Duration.ZERO), PROMISE_WAIT_MOST);
+        loop.after(TimeOrder.longer(left, PROMISE_WAIT_LEAST), () -> promised.complete(null));
+        return promised;
+    }
+
+    /**
      * Announces that the agent is stopping and another will follow. Completes when the write succeeds or fails.
      *
      * @param incarnation the departing incarnation
@@ -81,7 +120,7 @@ final class Departure {
      * Returns the other nodes whose agents have announced that they stop; none if that is unknown. Of two agents that ask
      * this after their own announcements, at least one learns of the other.
      */
-    CompletionStage<Set<NodeId>> othersLeaving() {
+    private CompletionStage<Set<NodeId>> othersLeaving() {
         CompletableFuture<Set<NodeId>> known = new CompletableFuture<>();
         loop.when(
                 store.list(RecordKind.NODES),

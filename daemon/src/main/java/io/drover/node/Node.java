@@ -18,7 +18,6 @@ import io.drover.model.OperationId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
-import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
@@ -58,11 +57,6 @@ public final class Node {
             Departure.VOTE_MOST.plus(GuestKeeper.STAND_DOWN_LIMIT).plusSeconds(10);
 
     private static final Duration ASK_HYPERVISOR = Duration.ofSeconds(1);
-
-    /** How long a stopping agent waits for the long promise: while its lease lasts, within these bounds. */
-    private static final Duration PROMISE_WAIT_LEAST = Duration.ofSeconds(1);
-
-    private static final Duration PROMISE_WAIT_MOST = Duration.ofSeconds(10);
 
     private final Identity self;
     private final NodePorts ports;
@@ -402,39 +396,17 @@ public final class Node {
             joining.stop();
         }
         CompletionStage<Set<NodeId>> leaving = (isMember || hasInherited) && !leave.isLeaving()
-                ? prepareAbsence()
+                ? departure.prepare(
+                        lease.keeper(),
+                        isMember ? incarnation : lease.keeper().incarnation(),
+                        keeper == null ? CompletableFuture.completedStage(null) : keeper.standDown(),
+                        this::isEmpty)
                 : CompletableFuture.completedStage(Set.of());
         return leaving.thenCompose(others -> isMember || hasInherited
                         ? departure.awaitOthers(lease.keeper().terms().duration(), others)
                         : CompletableFuture.completedStage(null))
                 .thenCompose(unused -> departure.othersStay())
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));
-    }
-
-    /** Sees to it that the guests run on until the next agent starts. Completes with the nodes that stop too. */
-    private CompletionStage<Set<NodeId>> prepareAbsence() {
-        // Agents that stop at the same time stay, and keep ZooKeeper up, until this one has its promises.
-        CompletionStage<Void> stoodDown = keeper == null ? CompletableFuture.completedStage(null) : keeper.standDown();
-        CompletionStage<Void> promised =
-                stoodDown.thenCompose(unused -> isEmpty() ? CompletableFuture.completedStage(null) : guestsGoOn());
-        return departure
-                .announce(isMember ? incarnation : lease.keeper().incarnation())
-                .thenCompose(unused -> promised)
-                .thenCompose(unused -> departure.othersLeaving())
-                // They cannot tell that an empty node needs no lease.
-                .thenCompose(others -> others.isEmpty() || !isEmpty()
-                        ? CompletableFuture.completedStage(others)
-                        : guestsGoOn().thenApply(unused -> others));
-    }
-
-    /** Asks for promises that cover the agent's absence. Completes when they arrive or on timeout. */
-    private CompletionStage<Void> guestsGoOn() {
-        CompletableFuture<Void> promised = new CompletableFuture<>();
-        loop.when(lease.keeper().goAway(), (done, failure) -> promised.complete(null));
-        // The agent may be stopped during a blip of the network.
-        Duration left = TimeOrder.shorter(lease.keeper().left().orElse(Duration.ZERO), PROMISE_WAIT_MOST);
-        loop.after(TimeOrder.longer(left, PROMISE_WAIT_LEAST), () -> promised.complete(null));
-        return promised;
     }
 
     private boolean isEmpty() {
