@@ -76,7 +76,7 @@ final class ListRecovery {
     private void endIfAllAreRead(Runnable next) {
         if (unread.isEmpty()) {
             lease.disk().keep(new ProtectedGuests(found));
-            lease.keeper().listChanged();
+            lease.keeper().page().listChanged();
             next.run();
         }
     }

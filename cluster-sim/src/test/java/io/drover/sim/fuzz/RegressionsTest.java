@@ -162,7 +162,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "the guard is not told of a list that was learned",
                             "node.ListRecovery",
-                            "lease.keeper().listChanged();",
+                            "lease.keeper().page().listChanged();",
                             "")),
             Map.entry(
                     "slow-host-resumes-on-a-short-promise.yaml",
@@ -514,7 +514,7 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a call to save is forgotten with its agent",
                             "node.guests.GuestKeeper",
-                            "lease.keeper().noteSave(call.vm());",
+                            "lease.keeper().page().noteSave(call.vm(), loop.nanos());",
                             "")),
             Map.entry(
                     "plan-changes-without-a-waiting-vm.yaml",

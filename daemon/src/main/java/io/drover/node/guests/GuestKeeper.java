@@ -262,8 +262,10 @@ public final class GuestKeeper {
             looked.guests().stream()
                     .filter(guest -> guest.state() == GuestState.SAVED)
                     .map(GuestStatus::vm)
-                    .forEach(vm ->
-                            lease.keeper().sinceSave(vm).ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
+                    .forEach(vm -> lease.keeper()
+                            .page()
+                            .sinceSave(vm, loop.nanos())
+                            .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
         List<NodeDecision> decisions = core.on(event, loop.instant());
         decisions.forEach(this::carryOut);
@@ -300,7 +302,7 @@ public final class GuestKeeper {
             others.rejoin(rejoin.why());
         } else {
             if (decision instanceof NodeDecision.Control call && call.action() == GuestControl.SAVE) {
-                lease.keeper().noteSave(call.vm());
+                lease.keeper().page().noteSave(call.vm(), loop.nanos());
             }
             runner.carryOut(decision);
         }

@@ -7,7 +7,6 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.RenewalNote;
-import io.drover.model.VmId;
 import io.drover.model.VoterPath;
 import io.drover.model.VoterSet;
 import io.drover.node.guard.GuardPage;
@@ -26,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -364,34 +362,9 @@ public final class LeaseKeeper {
         return guard.holdsGuests(loop.nanos());
     }
 
-    /** See {@link GuardPage#takePaused}. */
-    public Optional<Predicate<VmId>> takePausedByGuard() {
-        return page.takePaused();
-    }
-
-    /** See {@link GuardPage#noteHeld}. */
-    void noteHeld(VmId vm) {
-        page.noteHeld(vm);
-    }
-
-    /** See {@link GuardPage#noteSave}. */
-    public void noteSave(VmId vm) {
-        page.noteSave(vm, loop.nanos());
-    }
-
-    /** See {@link GuardPage#sinceSave}. */
-    public Optional<Duration> sinceSave(VmId vm) {
-        return page.sinceSave(vm, loop.nanos());
-    }
-
-    /** See {@link GuardPage#keepHeld}. */
-    List<VmId> keepHeld(List<VmId> guests) {
-        return page.keepHeld(guests);
-    }
-
-    /** Tells the guard that the list of protected guests has changed. */
-    public void listChanged() {
-        page.listChanged();
+    /** Returns the memory shared with the guard, for notes about guests. Only this class writes the lease to it. */
+    public GuardPage page() {
+        return page;
     }
 
     /** Sets or clears the hold mark, which outlives this process. */

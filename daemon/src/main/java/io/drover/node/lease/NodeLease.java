@@ -53,22 +53,24 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
 
     /** Returns the protected guest that the guard paused last, if it has paused one since the last call. */
     public Optional<VmId> takePausedByGuard() {
-        return keeper.takePausedByGuard()
+        return keeper.page()
+                .takePaused()
                 .flatMap(isPaused ->
                         guests().entries().keySet().stream().filter(isPaused).findFirst());
     }
 
     /** Notes that the agent has saved a guest for the lease. Once this returns, the note outlives the process. */
     public void noteHeldForLease(VmId vm) {
-        keeper.noteHeld(vm);
+        keeper.page().noteHeld(vm);
     }
 
     /** Returns the guests of a poll that were paused or saved for the lease, and forgets those that have run since. */
     public List<VmId> heldForLease(List<GuestStatus> polled) {
-        return keeper.keepHeld(polled.stream()
-                .filter(guest -> guest.state() == GuestState.SAVED || guest.state() == GuestState.PAUSED)
-                .map(GuestStatus::vm)
-                .toList());
+        return keeper.page()
+                .keepHeld(polled.stream()
+                        .filter(guest -> guest.state() == GuestState.SAVED || guest.state() == GuestState.PAUSED)
+                        .map(GuestStatus::vm)
+                        .toList());
     }
 
     /** Sets or clears the hold mark. Once this returns, the change outlives the process. */
@@ -84,7 +86,7 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
     /** Persists the list of covered guests. Once this returns, the guard and later processes use it. */
     public void keep(ProtectedGuests guests) {
         disk.keep(guests);
-        keeper.listChanged();
+        keeper.page().listChanged();
     }
 
     /** Replaces the listener that runs on the lease's loop when any of this state may have changed. */

@@ -57,6 +57,17 @@ class GuardPageTest {
     }
 
     @Test
+    void theNextAgentLearnsHowLongAgoAGuestWasToBeSaved() {
+        VmId db = new VmId("db");
+        page.noteSave(db, Duration.ofSeconds(100).toNanos());
+
+        GuardPage next = new GuardPage(memory);
+        long now = Duration.ofSeconds(107).toNanos();
+        assertThat(next.sinceSave(db, now)).contains(Duration.ofSeconds(7));
+        assertThat(next.sinceSave(new VmId("web"), now)).isEmpty();
+    }
+
+    @Test
     void guardThatDoesNotSayItsVersionIsNotTakenForTheOneBefore() {
         page.setBeat(7, "1");
         assertThat(page.isGuardOf("1")).isTrue();
