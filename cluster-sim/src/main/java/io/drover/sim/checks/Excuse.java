@@ -6,7 +6,7 @@ public enum Excuse {
     STARTED_BY_HAND("somebody starts a guest, until its agent has seen that"),
     FOUND_ITSELF_SLOWER("a host has just measured that it needs longer to pause its guests"),
     LEASE_SHORTENED("an operator has just shortened the lease, or forced the quorum"),
-    LEASE_LENGTHENED("an outage begins just after the lease was lengthened, and outlasts the old blip"),
+    LEASE_LENGTHENED("an outage begins before a longer lease has reached the hosts, and outlasts the old blip"),
     FENCED_ALIVE("an operator fences a living host, or the cluster one whose probe is critical"),
     CARE_JUST_LOWERED("a host cannot know yet that a VM's care was lowered, or that it was removed"),
     CARE_UNREADABLE("a host cannot read the record of a VM that is on its list"),

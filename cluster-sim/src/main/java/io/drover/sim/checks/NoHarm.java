@@ -52,6 +52,7 @@ final class NoHarm extends Invariant {
     private Optional<Lengthening> lengthened = Optional.empty();
     private long lookedAt;
 
+    /** A longer lease, and since when all hosts can have read of it. */
     private record Lengthening(long at, Duration blipBefore) {}
 
     /** One host's contact with the voters, in virtual time. */
@@ -87,6 +88,9 @@ final class NoHarm extends Invariant {
             return;
         }
         lookedAt = now;
+        if (lengthened.isPresent() && cluster.agents().stream().anyMatch(this::cannotReadLongerLease)) {
+            lengthened = lengthened.map(change -> new Lengthening(now, change.blipBefore()));
+        }
         Set<NodeId> granting = granting();
         for (Machine machine : cluster.world().machines()) {
             Contact contact = of(machine.id());
@@ -101,6 +105,12 @@ final class NoHarm extends Invariant {
             contact.hasRenewed = contact.hasRenewed || cluster.isRenewing(machine.id());
             follow(contact, machine, contact.hasRenewed && isInTouch(machine, granting), now);
         }
+    }
+
+    /** Settings travel only through ZooKeeper. */
+    private boolean cannotReadLongerLease(SimAgent agent) {
+        return agent.terms().duration().compareTo(terms.duration()) < 0
+                && !agent.store().canConnect();
     }
 
     private static Duration timeOf(Optional<GuardPage.Taken> measured) {

@@ -3,6 +3,7 @@ package io.drover.sim.shell;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
+import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
@@ -201,6 +202,11 @@ public final class SimAgent {
     /** Returns the voters whose promises it counts. */
     public VoterSet voters() {
         return lease.keeper().voters();
+    }
+
+    /** Returns the terms that the node and its voter go by. */
+    public LeaseTerms terms() {
+        return lease.keeper().terms();
     }
 
     /** Returns whether the agent has no work in progress. */
