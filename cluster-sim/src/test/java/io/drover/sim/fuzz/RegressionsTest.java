@@ -215,6 +215,13 @@ class RegressionsTest {
                             "if (hasPlace) { return demand(round, members, nodes, Set.of()).stream(); }"
                                     + " if (nodes.isEmpty()) {")),
             Map.entry(
+                    "host-is-switched-off-as-it-joins.yaml",
+                    new PlantedMistake(
+                            "a renewal from before a reboot is the last sign of life of the new agent",
+                            "engine.coordinator.view.SignsOfLife",
+                            " && !isOfEarlierJoin",
+                            "")),
+            Map.entry(
                     "new-folder-restarts-without-records.yaml",
                     new PlantedMistake(
                             "the next agent does not hear of a resumed lease",

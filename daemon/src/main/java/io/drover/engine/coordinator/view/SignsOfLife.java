@@ -36,8 +36,11 @@ public final class SignsOfLife {
         Instant last = null;
         for (NodeView.Heard heard : reportsOfVoters(view)) {
             for (RenewalSeen seen : heard.renewals().getOrDefault(node.id(), List.of())) {
-                if (seen.isBy(node.record())) {
-                    Instant at = heard.at().minus(seen.age());
+                Instant at = heard.at().minus(seen.age());
+                // An agent with the same folder may have asked before an earlier join, and its host have died since.
+                boolean isOfEarlierJoin =
+                        seen.incarnation() < node.record().incarnation() && at.isBefore(knownSince(node, view));
+                if (seen.isBy(node.record()) && !isOfEarlierJoin) {
                     last = last == null ? at : TimeOrder.later(last, at);
                 }
             }
