@@ -409,7 +409,7 @@ public final class Obstacles {
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
                         care,
-                        "its care is " + care,
+                        "it is only " + care,
                         "drover vm set " + vm.id().argument() + " care=protected"))
                 .holding(vm.id());
     }

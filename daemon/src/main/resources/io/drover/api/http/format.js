@@ -15,8 +15,11 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** The cluster's sentences say "node", as its commands do. People read "host". */
-export const plain = (text = "") => text.replace(/(?<!drover |[-\w])node(s?)(?=[ ,;:']|$)/g, "host$1");
+/** The cluster's sentences say "node", as its commands do, and give times in UTC. People read "host", and their own clock. */
+export const plain = (text = "") =>
+  text
+    .replace(/(?<!drover |[-\w])node(s?)(?=[ ,;:']|$)/g, "host$1")
+    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : CLOCK.format(new Date(at))));
 
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 

@@ -15,6 +15,10 @@ const SEVERITIES = Object.keys(LEVELS);
 let exportNews = nothing;
 
 /** Lists events, newest first. */
+/** Both hosts of a move tell how it has ended. */
+const isEcho = (event, before) =>
+  event.subject === before?.subject && event.text === before.text && Date.parse(event.at) - Date.parse(before.at) < 1000;
+
 export const eventTable = (events) =>
   events.length === 0
     ? html`<p class="muted">No events.</p>`
@@ -22,6 +26,7 @@ export const eventTable = (events) =>
         "List of events",
         ["Time", "Level", "Subject", "Event"],
         events
+          .filter((event, at) => !isEcho(event, events[at - 1]))
           .toReversed()
           .map((event) => [
             time(event.at),

@@ -57,7 +57,9 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
         new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
         sentences.addAll(wishes(vm, view));
-        sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off"));
+        if (vm.desired() != DesiredState.RUNNING || condition.state() != VmState.RUNNING) {
+            sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off"));
+        }
         vm.drainedFrom().ifPresent(node -> sentences.add("a drain took it from " + node + ", and it may return there"));
         // A move that succeeded, or began on another node, is no reason for the VM to be where it is now.
         vm.lastMigration()
