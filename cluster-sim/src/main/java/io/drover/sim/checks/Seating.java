@@ -5,6 +5,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
+import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeMode;
 import io.drover.model.Phase;
@@ -44,7 +45,7 @@ public final class Seating {
         settings = records.truth(RecordKey.CONFIG).orElse(cluster.plan().settings());
         cluster.plan().nodes().stream()
                 .filter(node -> !node.isWitness() && isInService(node.id()))
-                .forEach(node -> memory.put(node.id(), node.memory()));
+                .forEach(node -> memory.put(node.id(), node.memory() - usedOutsideCluster(node.id())));
         for (VmRecord vm : records.truth(RecordKind.VMS)) {
             specs.put(vm.id(), vm.spec());
             if (vm.desired() == DesiredState.RUNNING) {
@@ -54,6 +55,17 @@ public final class Seating {
                 seats.put(vm.id(), vm.phase().node().orElseThrow());
             }
         }
+    }
+
+    private long usedOutsideCluster(NodeId node) {
+        return cluster.machine(node).hypervisor().guests().stream()
+                .filter(guest -> guest.state().isInMemory()
+                        && cluster.world()
+                                .ensemble()
+                                .truth(RecordKey.of(guest.vm()))
+                                .isEmpty())
+                .mapToLong(GuestStatus::memory)
+                .sum();
     }
 
     private boolean isInService(NodeId node) {
