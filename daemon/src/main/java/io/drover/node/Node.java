@@ -103,7 +103,7 @@ public final class Node {
         this.store = ports.coordination().records();
         this.lease = lease;
         this.guests = new TimedGuests(ports.guests(), loop, lease.keeper());
-        this.records = new RecordReader(loop, store, ports.log());
+        this.records = new RecordReader(loop, store, ports.log(), lease.keeper()::isUnattended);
         this.joining = new Joining(self, ports, records, this::begin, this::fenced, this::keptOut, fatal);
         this.seat = new CoordinatorSeat(
                 loop,

@@ -7,17 +7,25 @@ import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /** Reads records, retrying until the read succeeds. Runs on the node's loop. */
 final class RecordReader {
     private static final Duration AGAIN = Duration.ofSeconds(1);
+    private static final Duration AGAIN_IN_A_HURRY = Duration.ofMillis(100);
 
     private final Loop loop;
     private final RecordStore store;
     private final Log log;
+    private final BooleanSupplier isInAHurry;
 
     RecordReader(Loop loop, RecordStore store, Log log) {
+        this(loop, store, log, () -> false);
+    }
+
+    RecordReader(Loop loop, RecordStore store, Log log, BooleanSupplier isInAHurry) {
+        this.isInAHurry = isInAHurry;
         this.loop = loop;
         this.store = store;
         this.log = log;
@@ -32,7 +40,7 @@ final class RecordReader {
         loop.when(store.read(key), (found, failure) -> {
             if (failure != null) {
                 log.detail(() -> key + " could not be read: " + failure);
-                loop.after(AGAIN, () -> read(key, reader));
+                loop.after(isInAHurry.getAsBoolean() ? AGAIN_IN_A_HURRY : AGAIN, () -> read(key, reader));
             } else {
                 reader.accept(found.map(Versioned::value));
             }

@@ -222,6 +222,13 @@ class RegressionsTest {
                             " && !isOfEarlierJoin",
                             "")),
             Map.entry(
+                    "new-folder-meets-an-overloaded-server.yaml",
+                    new PlantedMistake(
+                            "a failed read waits a second while the lease runs out",
+                            "node.RecordReader",
+                            "isInAHurry.getAsBoolean()",
+                            "false")),
+            Map.entry(
                     "new-folder-restarts-without-records.yaml",
                     new PlantedMistake(
                             "the next agent does not hear of a resumed lease",

@@ -196,6 +196,12 @@ public final class LeaseKeeper {
         });
     }
 
+    /** Returns whether guests run under a lease that nobody renews until {@link #resume} or {@link #joined}. */
+    public boolean isUnattended() {
+        LeaseCount now = count;
+        return now.incarnation() == 0 && now.inherited().state(loop.nanos()) == LeaseState.HELD;
+    }
+
     private void renewAs(long incarnation) {
         LeaseMoments left = count.inherited().orLater(count.own());
         holder = new LeaseHolder(incarnation, holder.terms(), holder.voters());
