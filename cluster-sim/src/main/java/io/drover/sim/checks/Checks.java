@@ -23,6 +23,7 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     private final SimCluster cluster;
     private final Executions executions;
+    private final NoHarm noHarm;
     private final List<Invariant> invariants = new ArrayList<>();
     private final List<Violation> violations = new ArrayList<>();
     private final Judgements judgements = new Judgements(new Tally(), this::report);
@@ -31,12 +32,13 @@ public final class Checks implements Truth, Ensemble.Observer {
     private Checks(SimCluster cluster) {
         this.cluster = cluster;
         this.executions = new Executions(cluster, judgements);
+        this.noHarm = new NoHarm(cluster, judgements);
         invariants.add(executions);
         invariants.add(new NeverTwo(cluster, executions, judgements));
         invariants.add(new OwnerExecutes(cluster, executions, judgements));
         invariants.add(new OnlyWithLease(cluster, executions, judgements));
         invariants.add(new StoppedForAReason(cluster, executions, judgements));
-        invariants.add(new NoHarm(cluster, judgements));
+        invariants.add(noHarm);
         invariants.add(new CareIsKept(cluster, executions, judgements));
         invariants.add(new MemoryIsKept(cluster, executions, judgements));
         invariants.add(new StorageCostsNoMemory(cluster, executions, judgements));
@@ -153,6 +155,7 @@ public final class Checks implements Truth, Ensemble.Observer {
 
     private void afterStep() {
         long now = cluster.world().kernel().now();
+        noHarm.lookIfRenewalStrayed(now);
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
             invariants.forEach(each -> each.look(now));

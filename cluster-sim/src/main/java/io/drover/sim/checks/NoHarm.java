@@ -51,6 +51,7 @@ final class NoHarm extends Invariant {
     private LeaseTerms terms;
     private Optional<Lengthening> lengthened = Optional.empty();
     private long lookedAt;
+    private long strayed;
 
     /** A longer lease, and since when all hosts can have read of it. */
     private record Lengthening(long at, Duration blipBefore) {}
@@ -82,12 +83,23 @@ final class NoHarm extends Invariant {
         return contacts.computeIfAbsent(node, unused -> new Contact());
     }
 
+    /** A lost renewal may count for less than the time between two looks, if another way opens just after it. */
+    void lookIfRenewalStrayed(long now) {
+        if (cluster.network().strayedRenewals() != strayed) {
+            strayed = cluster.network().strayedRenewals();
+            followAll(now);
+        }
+    }
+
     @Override
     void look(long now) {
-        if (now - lookedAt < LOOK_EVERY) {
-            return;
+        if (now - lookedAt >= LOOK_EVERY) {
+            lookedAt = now;
+            followAll(now);
         }
-        lookedAt = now;
+    }
+
+    private void followAll(long now) {
         if (lengthened.isPresent() && cluster.agents().stream().anyMatch(this::cannotReadLongerLease)) {
             lengthened = lengthened.map(change -> new Lengthening(now, change.blipBefore()));
         }

@@ -25,6 +25,7 @@ public final class AgentNetwork {
     /** The ways on which chance has lost or delayed the last renewal, or its answer. */
     private final Set<RenewalWay> astray = new HashSet<>();
 
+    private long strayed;
     private boolean isInstant;
     private final List<Consumer<Grant>> grantListeners = new ArrayList<>();
     private final SimCluster cluster;
@@ -92,6 +93,11 @@ public final class AgentNetwork {
         }
     }
 
+    /** Returns how many renewals a bad network has lost or delayed so far. */
+    public long strayedRenewals() {
+        return strayed;
+    }
+
     /** Returns whether a bad network has lost or delayed a node's last renewal with a voter, on each way that is open. */
     public boolean isRenewalAstray(NodeId node, NodeId voter) {
         return !astray.isEmpty()
@@ -150,6 +156,7 @@ public final class AgentNetwork {
             ask(from, to, network, network::carriesRenewals, question, answer, isOnTime -> {
                 if (!isOnTime) {
                     astray.add(way);
+                    strayed++;
                 }
             });
         }
