@@ -1,5 +1,7 @@
 package io.drover.sim.checks;
 
+import io.drover.coordination.RecordKey;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
@@ -42,6 +44,16 @@ final class OthersAreFollowed extends Invariant {
         }
     }
 
+    /** Until an upgrade is committed, records cannot ask an owner whether it runs the VM too, so it may. */
+    private boolean canAskOwner() {
+        return cluster.world()
+                        .ensemble()
+                        .truth(RecordKey.CONFIG)
+                        .orElse(cluster.plan().settings())
+                        .featureLevel()
+                >= FeatureLevel.CARE;
+    }
+
     private void ended(Truth.Change change) {
         VmId vm = change.vm();
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
@@ -53,7 +65,8 @@ final class OthersAreFollowed extends Invariant {
                         .filter(GuestState::isInMemory)
                         .isPresent());
         boolean isByLease = cluster.machine(change.host()).page().isHeld();
-        if (BY_DROVER.contains(change.why()) && isOnlyCopy && !isAsked && !isByLease && !change.isLate()) {
+        boolean isByChoice = !isAsked && !isByLease && !change.isLate() && canAskOwner();
+        if (BY_DROVER.contains(change.why()) && isOnlyCopy && isByChoice) {
             broken("the only copy of " + vm + " " + change.why() + " on " + change.host() + "; its record says "
                     + executions
                             .record(vm)
