@@ -10,9 +10,19 @@ import java.util.Optional;
  * @param health the worst result of its probes
  * @param joiningFrom the folder and host of an agent whose join has not been answered. It renews the lease of its last
  *     incarnation, while the records may already have the next
+ * @param isLeavingEmpty whether the agent is stopping and its host has no guests, so that no voter has to stay for it
  */
-public record RenewalNote(String trouble, HealthLevel health, Optional<NodeHome> joiningFrom) {
+public record RenewalNote(String trouble, HealthLevel health, Optional<NodeHome> joiningFrom, boolean isLeavingEmpty) {
     public static final RenewalNote NONE = new RenewalNote("", HealthLevel.HEALTHY, Optional.empty());
+
+    /** Creates the note of an agent that stays. */
+    public RenewalNote(String trouble, HealthLevel health, Optional<NodeHome> joiningFrom) {
+        this(trouble, health, joiningFrom, false);
+    }
+
+    public RenewalNote leavingEmpty(boolean is) {
+        return new RenewalNote(trouble, health, joiningFrom, is);
+    }
 
     /** Returns the note of an agent that has just started. */
     public static RenewalNote joining(NodeHome home) {

@@ -86,15 +86,15 @@ final class Departure {
     CompletionStage<Set<NodeId>> prepare(
             LeaseKeeper lease, long incarnation, CompletionStage<Void> stoodDown, BooleanSupplier isEmpty) {
         // Agents that stop at the same time stay, and keep ZooKeeper up, until this one has its promises.
-        CompletionStage<Void> promised = stoodDown.thenCompose(
-                unused -> isEmpty.getAsBoolean() ? CompletableFuture.completedStage(null) : guestsGoOn(lease));
-        return announce(incarnation)
-                .thenCompose(unused -> promised)
-                .thenCompose(unused -> othersLeaving())
-                // They cannot tell that an empty node needs no lease.
-                .thenCompose(others -> others.isEmpty() || !isEmpty.getAsBoolean()
-                        ? CompletableFuture.completedStage(others)
-                        : guestsGoOn(lease).thenApply(unused -> others));
+        CompletionStage<Void> promised = stoodDown.thenCompose(unused -> {
+            if (!isEmpty.getAsBoolean()) {
+                return guestsGoOn(lease);
+            }
+            // A long promise to a node that has left would keep the voters from changing until it has expired.
+            lease.leaveEmpty();
+            return CompletableFuture.completedStage(null);
+        });
+        return announce(incarnation).thenCompose(unused -> promised).thenCompose(unused -> othersLeaving());
     }
 
     /** Asks for promises that cover the agent's absence. Completes when they arrive or on timeout. */

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 
 /**
  * A voter. Promises nodes that they will not be failed over for a while, and stops making new promises when the
@@ -310,12 +311,14 @@ public final class LeaseVoter {
     /**
      * Whether another node needs this voter: it asked recently, and its promise is too short to do without.
      *
+     * @param needsLease whether a node needs a lease at all
      * @param lately the maximum age of a recent request
      * @param enough how much of its last promise a node must have left to need no voter
      */
-    public boolean isNeeded(Duration lately, Duration enough, long now) {
+    public boolean isNeeded(Predicate<NodeId> needsLease, Duration lately, Duration enough, long now) {
         return seen.entrySet().stream()
                 .filter(each -> !each.getKey().equals(self) && now - each.getValue().at < lately.toNanos())
+                .filter(each -> needsLease.test(each.getKey()))
                 .anyMatch(each -> each.getValue()
                         .promisedUntil
                         .filter(until -> until - now >= enough.toNanos())

@@ -481,6 +481,12 @@ public final class LeaseKeeper {
         return promised;
     }
 
+    /** Tells the voters that none has to stay for this node, whose agent stops and leaves no guests behind. */
+    public void leaveEmpty() {
+        renewals.leaveEmpty();
+        loop.execute(this::askAll);
+    }
+
     private void noted(String what, CompletionStage<Void> done) {
         var unused = done.whenComplete((nothing, failure) -> {
             if (failure != null) {

@@ -382,15 +382,18 @@ public final class LocalVoter {
 
     /** See {@link LeaseVoter#isNeeded}. */
     synchronized boolean isNeeded(Duration lately, Duration enough) {
-        return voter.isNeeded(lately, enough, nanoTime.getAsLong());
+        return voter.isNeeded(node -> !noteOf(node).isLeavingEmpty(), lately, enough, nanoTime.getAsLong());
+    }
+
+    private RenewalNote noteOf(NodeId node) {
+        return notes.getOrDefault(node, RenewalNote.NONE);
     }
 
     /** Returns each node's last request, which serves as a heartbeat. */
     public synchronized List<RenewalSeen> renewals() {
         List<RenewalSeen> all = new ArrayList<>();
         for (RenewalSeen seen : voter.renewals(nanoTime.getAsLong())) {
-            RenewalNote note = notes.getOrDefault(seen.node(), RenewalNote.NONE);
-            all.add(new RenewalSeen(seen.node(), seen.incarnation(), seen.age(), note));
+            all.add(new RenewalSeen(seen.node(), seen.incarnation(), seen.age(), noteOf(seen.node())));
         }
         return all;
     }

@@ -29,6 +29,7 @@ final class RenewalCalls {
     private VoterSet asked = VoterSet.NONE;
     private volatile Duration clockAhead = Duration.ZERO;
     private volatile RenewalNote note = RenewalNote.NONE;
+    private volatile boolean isLeavingEmpty;
     private final Loop loop;
     private final VoterAccess access;
     private final Log log;
@@ -58,6 +59,11 @@ final class RenewalCalls {
     /** See {@link LeaseKeeper#noteIs}. Thread-safe. */
     void noteIs(RenewalNote next) {
         note = next;
+    }
+
+    /** See {@link LeaseKeeper#leaveEmpty}. Thread-safe. */
+    void leaveEmpty() {
+        isLeavingEmpty = true;
     }
 
     /** See {@link LeaseKeeper#brokenPaths}. Thread-safe. */
@@ -125,7 +131,7 @@ final class RenewalCalls {
                 asking.wanted(),
                 isEarlierOver,
                 Optional.of(asking.longestWanted()),
-                note);
+                note.leavingEmpty(isLeavingEmpty));
     }
 
     private void noteClock(NodeId voter, long sentAt, VoterCalls.Renewed renewed) {

@@ -56,6 +56,7 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 .setEarlierOver(asked.isEarlierOver())
                 .setCluster(cluster)
                 .setTrouble(asked.note().trouble())
+                .setLeavingEmpty(asked.note().isLeavingEmpty())
                 .setHealth(PolicyCodec.healthOf(asked.note()));
         asked.note().joiningFrom().map(NodeCodec::toProto).ifPresent(request::setJoiningFrom);
         asked.longest().map(Times::toProto).ifPresent(request::setLongest);

@@ -67,7 +67,8 @@ public final class LeaseServer extends LeaseServiceGrpc.LeaseServiceImplBase {
                         Times.fromProto(request.getDuration()),
                         request.getEarlierOver(),
                         request.hasLongest() ? Optional.of(Times.fromProto(request.getLongest())) : Optional.empty(),
-                        PolicyCodec.note(request.getTrouble(), request.getHealth(), request.getJoiningFrom()))))));
+                        PolicyCodec.note(request.getTrouble(), request.getHealth(), request.getJoiningFrom())
+                                .leavingEmpty(request.getLeavingEmpty()))))));
     }
 
     private RenewResponse toProto(Renewal renewal) {

@@ -154,19 +154,24 @@ class LeaseVoterTest {
         Duration lately = Duration.ofSeconds(2);
         Duration enough = Duration.ofSeconds(30);
         voter.renew(A, 1, 3, Duration.ZERO, seconds(10));
-        assertThat(voter.isNeeded(lately, enough, seconds(10))).as("by itself").isFalse();
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(10)))
+                .as("by itself")
+                .isFalse();
 
         voter.renew(NODE, 1, 3, Duration.ZERO, seconds(10));
-        assertThat(voter.isNeeded(lately, enough, seconds(11))).isTrue();
-        assertThat(voter.isNeeded(lately, enough, seconds(12)))
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(11))).isTrue();
+        assertThat(voter.isNeeded(node -> false, lately, enough, seconds(11)))
+                .as("by an empty host")
+                .isFalse();
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(12)))
                 .as("it asks no more")
                 .isFalse();
 
         voter.renew(NODE, 1, 3, Duration.ofSeconds(60), seconds(20));
-        assertThat(voter.isNeeded(lately, enough, seconds(20))).isFalse();
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(20))).isFalse();
         voter.renew(NODE, 1, 3, Duration.ZERO, seconds(50));
-        assertThat(voter.isNeeded(lately, enough, seconds(50))).isFalse();
-        assertThat(voter.isNeeded(lately, enough, seconds(51)))
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(50))).isFalse();
+        assertThat(voter.isNeeded(node -> true, lately, enough, seconds(51)))
                 .as("29 s are left")
                 .isTrue();
     }
