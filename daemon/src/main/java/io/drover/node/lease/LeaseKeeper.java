@@ -484,7 +484,6 @@ public final class LeaseKeeper {
     /** Tells the voters that none has to stay for this node, whose agent stops and leaves no guests behind. */
     public void leaveEmpty() {
         renewals.leaveEmpty();
-        loop.execute(this::askAll);
     }
 
     private void noted(String what, CompletionStage<Void> done) {
