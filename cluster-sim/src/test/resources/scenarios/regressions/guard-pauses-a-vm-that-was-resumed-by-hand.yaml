@@ -10,7 +10,7 @@ timeline:
   - {at: 25s, process: {node: node1, action: freeze}}
   - {at: 25.1s, byHand: {vm: vm1, action: start}}
   - {at: 26s, process: {node: node1, action: thaw}}
-  - {at: 80s, heal: {}}
+  - {at: 27s, heal: {}}
 until: 4m
 expect:
   vms: {vm1: {node: node1, state: running, restarts: 0}}

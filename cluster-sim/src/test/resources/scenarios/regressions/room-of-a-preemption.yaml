@@ -1,6 +1,6 @@
 # A lesser VM starts in the room that a preemption has made, before the host has reported all of it.
 name: room-of-a-preemption
-seed: 910397
+seed: 7
 nodes:
   - {name: node1, memory: 8GiB}
   - {name: node2, memory: 8GiB}

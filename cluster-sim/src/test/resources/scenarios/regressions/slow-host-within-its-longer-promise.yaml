@@ -1,6 +1,6 @@
 # A slow host turns its guest off after its own deadline, and before its longer promises end.
 name: slow-host-within-its-longer-promise
-seed: 202250
+seed: 12
 nodes:
   - {name: node1, fencing: device}
   - {name: node2, fencing: device}

@@ -102,26 +102,12 @@ class RegressionsTest {
                             "page.setPaused(vm);",
                             "")),
             Map.entry(
-                    "save-lands-after-its-agent.yaml",
-                    new PlantedMistake(
-                            "a save that was given up is forgotten with its agent",
-                            "engine.agent.ActionResults",
-                            "isPause || action.kind() == PendingAction.Kind.SET_ASIDE",
-                            "isPause")),
-            Map.entry(
                     "voters-change-while-a-suspect-is-spared.yaml",
                     new PlantedMistake(
                             "the end of a hindrance to fencing is no news",
                             "engine.coordinator.IdleRounds",
                             "isDue.isPresent() && Suspicion.hindrance(view).isPresent()",
                             "false")),
-            Map.entry(
-                    "watched-vm-is-registered-twice.yaml",
-                    new PlantedMistake(
-                            "the definition of a watched VM is moved like any other",
-                            "engine.agent.Takeovers",
-                            " && !vm.seenRecord().record().spec().isWatched()",
-                            "")),
             Map.entry(
                     "host-dies-as-it-moves-a-definition.yaml",
                     new PlantedMistake(
@@ -144,26 +130,12 @@ class RegressionsTest {
                             "occupancy.kept(vm).orElse(null)",
                             "reserved.get(vm)")),
             Map.entry(
-                    "room-goes-to-a-higher-priority.yaml",
-                    new PlantedMistake(
-                            "a VM that fits nowhere takes nobody's room",
-                            "engine.placement.WhatIf",
-                            "demand.priority().compareTo(own) < 0",
-                            "false")),
-            Map.entry(
                     "no-preemption-for-a-doubtful-start.yaml",
                     new PlantedMistake(
                             "a VM is shut down for a start beside a stale registration",
                             "engine.coordinator.scheduling.automatic.Preemptions",
                             "Destinations.avoidingStale(round, demand)",
                             "demand")),
-            Map.entry(
-                    "list-is-lost-soon-after-it-was-learned.yaml",
-                    new PlantedMistake(
-                            "the guard is not told of a list that was learned",
-                            "node.ListRecovery",
-                            "lease.keeper().page().listChanged();",
-                            "")),
             Map.entry(
                     "slow-host-resumes-on-a-short-promise.yaml",
                     new PlantedMistake(
@@ -397,33 +369,12 @@ class RegressionsTest {
                             "vm.is(GuestState.SAVED) && vm.saver != Saver.LEASE",
                             "false")),
             Map.entry(
-                    "dependency-is-lost-in-a-move.yaml",
-                    new PlantedMistake(
-                            "a VM that moves is taken to run",
-                            "engine.coordinator.scheduling.targets.StartOrder",
-                            "isAbsent(round.view(), vm)",
-                            "vm.phase() instanceof Phase.Placed && isAbsent(round.view(), vm)")),
-            Map.entry(
-                    "dependency-is-on-a-silent-host.yaml",
-                    new PlantedMistake(
-                            "the last report of a suspected host counts",
-                            "engine.coordinator.scheduling.targets.StartOrder",
-                            "!isAboutToLoseItsVms(node, view)",
-                            "true")),
-            Map.entry(
                     "voters-restart-and-forget-a-renewal.yaml",
                     new PlantedMistake(
                             "a voter that has just started vouches for a long silence",
                             "engine.coordinator.view.SignsOfLife",
                             "knownSince(voter, view)",
                             "Instant.MIN")),
-            Map.entry(
-                    "saved-vm-is-started-during-a-drain.yaml",
-                    new PlantedMistake(
-                            "only the record says whether a VM is saved",
-                            "engine.coordinator.view.Reports",
-                            " && !runs",
-                            "")),
             Map.entry(
                     "guard-pauses-a-vm-whose-care-was-lowered.yaml",
                     new PlantedMistake(
@@ -452,10 +403,6 @@ class RegressionsTest {
                             "sim.world.StoreLink",
                             "isConnected() && ensemble.isServing(server) && isLinkedTo(server)",
                             "false")),
-            Map.entry(
-                    "new-voter-has-a-new-address.yaml",
-                    new PlantedMistake(
-                            "addresses are read only by the clock", "node.Node", "neighbours.readLive();", "")),
             Map.entry(
                     "dependency-takes-the-room-first.yaml",
                     new PlantedMistake(

@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
 import java.time.Duration;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -79,5 +84,34 @@ class StartOrderTest {
                 .contains("no VM 'proxi'", "proxy");
         assertThat(cluster.refused(Requests.set("db", "readyAfter", "2h")).why())
                 .contains("0s to 1h");
+    }
+
+    @Test
+    void theLastReportOfASuspectedHostDoesNotCount() {
+        ClusterModel cluster = shop().ticks(35);
+        assertThat(awaitedByWeb(cluster)).isEmpty();
+
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> !Suspicion.all(cluster.view()).isEmpty(), Duration.ofMinutes(1));
+
+        assertThat(cluster.vm("db").phase()).isInstanceOf(Phase.Placed.class);
+        assertThat(awaitedByWeb(cluster)).contains("waiting for a dependency: db does not run yet");
+    }
+
+    @Test
+    void aDependencyThatIsLostDuringItsMoveIsWaitedFor() {
+        ClusterModel cluster = shop().ticks(35).roundsOfMove(100);
+        cluster.begin(Requests.migrateTo("db", "hv1"));
+        assertThat(awaitedByWeb(cluster.ticks(2))).isEmpty();
+
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> !Suspicion.all(cluster.view()).isEmpty(), Duration.ofMinutes(1));
+
+        assertThat(cluster.vm("db").phase()).isInstanceOf(Phase.Migrating.class);
+        assertThat(awaitedByWeb(cluster)).contains("waiting for a dependency: db does not run yet");
+    }
+
+    private static Optional<String> awaitedByWeb(ClusterModel cluster) {
+        return StartOrder.awaited(new Round(cluster.view()), cluster.vm("web").spec());
     }
 }
