@@ -240,8 +240,15 @@ class RegressionsTest {
                     new PlantedMistake(
                             "a failed move has freed its memory at once",
                             "engine.coordinator.scheduling.automatic.Preemptions",
-                            "!OperationHistory.movedAutomatically(round, REPORTED).isEmpty()",
+                            "!OperationHistory.movedAutomatically(round, REPORTED).isEmpty() || hasJustLeftAHostInService(round)",
                             "false")),
+            Map.entry(
+                    "preemption-just-after-an-evacuation.yaml",
+                    new PlantedMistake(
+                            "an evacuation has freed its memory at once",
+                            "engine.coordinator.scheduling.automatic.Preemptions",
+                            "|| hasJustLeftAHostInService(round)",
+                            "")),
             Map.entry(
                     "repair-that-failback-undoes.yaml",
                     new PlantedMistake(

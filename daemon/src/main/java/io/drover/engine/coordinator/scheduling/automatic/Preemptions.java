@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
@@ -16,6 +17,7 @@ import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.NodeMode;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
@@ -61,7 +63,7 @@ final class Preemptions {
         if (!isAllowed(round) || plan.left().isEmpty() || !unreported(round).isEmpty()) {
             return false;
         }
-        if (!OperationHistory.movedAutomatically(round, REPORTED).isEmpty()) {
+        if (!OperationHistory.movedAutomatically(round, REPORTED).isEmpty() || hasJustLeftAHostInService(round)) {
             // The memory that a move has taken on one of its hosts may still be in that host's report.
             return false;
         }
@@ -102,6 +104,17 @@ final class Preemptions {
         Set<VmId> spared = spared(round, demand.first().priority());
         return Preemption.find(demand, hosts, round.affinity(), node -> stoppable(round, demand, node, spared))
                 .isPresent();
+    }
+
+    /** The room on a drained host helps nobody, so a long drain holds no preemption up. */
+    private static boolean hasJustLeftAHostInService(Round round) {
+        Instant lately = round.view().now().minus(REPORTED);
+        return round.operations().stream()
+                .flatMap(operation -> operation.steps().stream())
+                .filter(step -> step.kind() == MoveKind.LIVE
+                        && step.finishedAt().filter(lately::isBefore).isPresent())
+                .flatMap(step -> step.source().flatMap(round::node).stream())
+                .anyMatch(node -> node.mode() == NodeMode.ACTIVE && !NodeStates.isGone(node));
     }
 
     private static boolean isAllowed(Round round) {
