@@ -250,6 +250,13 @@ class RegressionsTest {
                             "|| hasJustLeftAHostInService(round)",
                             "")),
             Map.entry(
+                    "pause-lands-after-the-care-was-lowered.yaml",
+                    new PlantedMistake(
+                            "a late pause of a guest that is no longer protected is a person's",
+                            "engine.agent.SelfFencing",
+                            "noteLatePause(vm);",
+                            "")),
+            Map.entry(
                     "repair-that-failback-undoes.yaml",
                     new PlantedMistake(
                             "a repair ignores failback",

@@ -53,6 +53,7 @@ final class SelfFencing {
     /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
     boolean apply(TrackedVm vm) {
         vm.escalation.rests(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now);
+        noteLatePause(vm);
         if (clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
             vm.escalation.end();
             return false;
@@ -72,6 +73,14 @@ final class SelfFencing {
             vm.escalation.end();
         }
         return vm.is(GuestState.PAUSED) && core.lease.hasGivenUp(core.now) && save(vm);
+    }
+
+    /** A call to pause a guest may take effect after its VM's care was lowered. The mark lasts as long as it may. */
+    private void noteLatePause(TrackedVm vm) {
+        vm.wasUnderMark = core.lease.isMarked() && (vm.wasUnderMark || isUnderMark(vm));
+        if (vm.wasUnderMark && vm.is(GuestState.PAUSED) && !vm.hold.mayBeByPerson()) {
+            wasHeld(vm);
+        }
     }
 
     /** Begins to save a paused guest, if its memory may still be needed. Returns whether it has. */
@@ -153,7 +162,7 @@ final class SelfFencing {
             vm.saver = Saver.LEASE;
             core.changed(vm);
         } else if (vm.is(GuestState.PAUSED) && vm.record() != null && clustered.isOfOthers(vm) && !isHeldHere(vm)) {
-            // The guard went by a list from before the VM's care was lowered.
+            // Whoever paused it went by a list from before the VM's care was lowered.
             vm.hold.leftByLostCall();
             core.changed(vm);
         }
@@ -210,6 +219,7 @@ final class SelfFencing {
                 return;
             }
         }
+        core.vms.values().forEach(vm -> vm.wasUnderMark = false);
         core.lease.mark(false, core.lastId());
         core.decide(new NodeDecision.SetHoldMark(false));
     }

@@ -79,6 +79,9 @@ final class TrackedVm {
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;
 
+    /** Whether the lease has covered the guest at any time since the hold mark was set. */
+    boolean wasUnderMark;
+
     private Stay stay = new Stay();
 
     TrackedVm(VmId id) {
