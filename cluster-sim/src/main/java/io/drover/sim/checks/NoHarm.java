@@ -188,7 +188,9 @@ final class NoHarm extends Invariant {
         boolean isWayOpen = knowsOneWay
                 ? cluster.network().carriesRenewalsInFirstNetwork(machine.id(), voter)
                 : cluster.network().carriesRenewals(machine.id(), voter);
-        return isWayOpen && !cluster.network().isRenewalAstray(machine.id(), voter);
+        return isWayOpen
+                && !cluster.cannotFind(machine.id(), voter)
+                && !cluster.network().isRenewalAstray(machine.id(), voter);
     }
 
     private static boolean answers(SimAgent agent) {

@@ -343,6 +343,15 @@ public final class SimCluster {
                 .anyMatch(path -> path.voter().equals(voter));
     }
 
+    /** Returns whether a node has an outdated address of a voter, and cannot read the new one from ZooKeeper. */
+    public boolean cannotFind(NodeId node, NodeId voter) {
+        return agent(node)
+                .filter(agent -> !agent.store().canConnect() && !knowsFurtherWay(node, voter))
+                .flatMap(agent -> agent.lease().access().address(voter))
+                .filter(address -> !node.equals(voter) && !address.equals(AgentCalls.addressOf(voter)))
+                .isPresent();
+    }
+
     /** Kills an agent's process. */
     public void kill(NodeId node) {
         world.journal().note("the agent of " + node + " is killed");

@@ -44,7 +44,7 @@ public final class VoterAccess {
     }
 
     /** Returns the address of a voter's record, or empty if it is unknown. */
-    Optional<String> address(NodeId voter) {
+    public Optional<String> address(NodeId voter) {
         return Optional.ofNullable(addresses.get(voter));
     }
 
