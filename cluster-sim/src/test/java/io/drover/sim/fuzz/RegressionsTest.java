@@ -176,16 +176,15 @@ class RegressionsTest {
                     new PlantedMistake(
                             "room is made for a VM whose place is held",
                             "engine.coordinator.scheduling.automatic.RuleRepair",
-                            " || hasPlace",
-                            "")),
+                            "round.memoryKept(vm.id()).isPresent()",
+                            "false")),
             Map.entry(
-                    "no-room-made-for-the-group-of-a-held-place.yaml",
+                    "no-repair-for-a-held-place.yaml",
                     new PlantedMistake(
-                            "a VM whose place is held looks for another place for its whole group",
+                            "a rule repair makes room for a VM whose place is held",
                             "engine.coordinator.scheduling.automatic.RuleRepair",
-                            "if (nodes.isEmpty() || hasPlace) {",
-                            "if (hasPlace) { return demand(round, members, nodes, Set.of()).stream(); }"
-                                    + " if (nodes.isEmpty()) {")),
+                            " && !hasPlace(round, vm)",
+                            "")),
             Map.entry(
                     "host-is-switched-off-as-it-joins.yaml",
                     new PlantedMistake(

@@ -78,10 +78,7 @@ public final class RuleRepair {
                 .toList();
         SortedSet<NodeId> nodes = new TreeSet<>();
         members.forEach(member -> nodes.addAll(member.phase().nodes()));
-        // The hosts count a VM whose place is held already, and would have to find room for it twice.
-        boolean hasPlace = members.stream()
-                .anyMatch(member -> round.memoryKept(member.id()).isPresent());
-        if (nodes.isEmpty() || hasPlace) {
+        if (nodes.isEmpty() || members.stream().anyMatch(member -> hasPlace(round, member))) {
             return Stream.empty();
         }
         Stream<Demand> joining = nodes.stream()
@@ -120,7 +117,7 @@ public final class RuleRepair {
         for (VmRecord vm : round.vms().unsettled()) {
             boolean isNamed = round.affinity().isGrouped(vm.id())
                     || round.affinity().paired().contains(vm.id());
-            if (isNamed && waits(round, vm)) {
+            if (isNamed && waits(round, vm) && !hasPlace(round, vm)) {
                 found.add(vm.id());
             }
         }
@@ -170,6 +167,11 @@ public final class RuleRepair {
         return vm.phase() instanceof Phase.Stopped
                 ? Optional.empty()
                 : vm.phase().node();
+    }
+
+    /** The hosts count a VM whose place is held already, and would have to find room for it twice. */
+    private static boolean hasPlace(Round round, VmRecord vm) {
+        return round.memoryKept(vm.id()).isPresent();
     }
 
     private static boolean waits(Round round, VmRecord vm) {
