@@ -142,7 +142,7 @@ final class RecoveryCheck {
                 .map(text -> new Violation(HEALTHY, kernel.now(), "at rest, " + text));
     }
 
-    /** Returns hosts without power, as many as voters and ZooKeeper can do without. */
+    /** Returns hosts without power, as many as voters and ZooKeeper can do without. A witness alone runs no VM. */
     private Set<NodeId> deadMinority() {
         VoterSet voters = cluster.world().ensemble().truth(RecordKey.VOTERS).orElse(VoterSet.NONE);
         List<NodeId> servers = cluster.world().ensemble().members().hosts();
@@ -153,7 +153,9 @@ final class RecoveryCheck {
                 boolean isSpared = hasMajority(unaided.withTheirState(voters.members()), voters.members(), dead)
                         && (voters.known()
                                 || hasMajority(unaided.withTheirState(voters.previous()), voters.previous(), dead))
-                        && hasMajority(servers, servers, dead);
+                        && hasMajority(servers, servers, dead)
+                        && cluster.plan().nodes().stream()
+                                .anyMatch(node -> !node.isWitness() && !dead.contains(node.id()));
                 if (!isSpared) {
                     dead.remove(machine.id());
                 }
