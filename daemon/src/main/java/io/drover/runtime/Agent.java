@@ -129,9 +129,8 @@ final class Agent implements AutoCloseable {
         data.otherName(written).ifPresent(reasons::tell);
         DroverMetrics metrics = new DroverMetrics(Version.text());
         NodeMeter meter = new NodeMeter(metrics);
-        Optional<AgentTls> security = config.tls()
-                .map(settings ->
-                        closing.add("certificates", new AgentTls(config, settings, InstantSource.system(), reasons)));
+        Optional<AgentTls> security =
+                config.tls().map(settings -> new AgentTls(config, settings, InstantSource.system(), reasons));
         Optional<NodeTls> tls = security.map(AgentTls::tls);
         Supplier<Channels> leaseChannels =
                 () -> security.map(AgentTls::newLeaseChannels).orElseGet(Channels::new);
@@ -151,6 +150,8 @@ final class Agent implements AutoCloseable {
                 closing.add("hypervisor", hypervisor(config, clock, tls, new Irreversible(reasons), rehearsals));
         Channels channels =
                 closing.add("channels", security.map(AgentTls::newChannels).orElseGet(Channels::new));
+        // Its upkeep calls other agents, so it has to end before the channels do.
+        security.ifPresent(upkeep -> closing.add("certificates", upkeep));
         ZooKeeperCoordination coordination = closing.add(
                 "coordination",
                 new ZooKeeperCoordination(
