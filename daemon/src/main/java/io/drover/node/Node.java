@@ -399,7 +399,7 @@ public final class Node {
                 ? departure.prepare(
                         lease.keeper(),
                         isMember ? incarnation : lease.keeper().incarnation(),
-                        keeper == null ? CompletableFuture.completedStage(null) : keeper.standDown(),
+                        standDown(),
                         this::isEmpty)
                 : CompletableFuture.completedStage(Set.of());
         return leaving.thenCompose(others -> isMember || hasInherited
@@ -407,6 +407,11 @@ public final class Node {
                         : CompletableFuture.completedStage(null))
                 .thenCompose(unused -> departure.othersStay())
                 .thenCompose(othersStay -> end().thenApply(isOnRecord -> new Stopped(isOnRecord, othersStay)));
+    }
+
+    private CompletionStage<Void> standDown() {
+        CompletionStage<Void> guestsRest = keeper == null ? CompletableFuture.completedStage(null) : keeper.standDown();
+        return guestsRest.runAfterBoth(moves.windDown(GuestKeeper.STAND_DOWN_LIMIT), () -> {});
     }
 
     private boolean isEmpty() {

@@ -98,6 +98,9 @@ public sealed interface MigrationEvent {
     /** Cancellation was requested. */
     record CancelAsked(String why) implements ForSource {}
 
+    /** The source's agent is about to stop. */
+    record AgentStops() implements ForSource {}
+
     /** The hypervisor is ready to receive. */
     record Prepared(String endpoint) implements ForTarget {}
 

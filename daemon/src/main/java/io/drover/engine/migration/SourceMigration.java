@@ -149,6 +149,8 @@ public final class SourceMigration extends MigrationSide {
             targetFailed(failed.text(), failed.remedy());
         } else if (event instanceof MigrationEvent.CancelAsked cancel) {
             cancelAsked(cancel.why());
+        } else if (event instanceof MigrationEvent.AgentStops) {
+            end(AttemptFailure.failed("the agent of " + attempt.self() + " stops", ""));
         } else if (event instanceof MigrationEvent.StreamBroken broken) {
             streamBroken(broken.text());
         } else if (event instanceof MigrationEvent.LeaseLost) {

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +43,9 @@ public final class Moves implements MoveStreams.Offers {
     private final MemoryPromises promises;
     private final TreeMap<VmId, MoveSession> sessions = new TreeMap<>();
     private Loop.@Nullable Repeated ticking;
+
+    /** Completes when no session is left; null until the agent stops. */
+    private @Nullable CompletableFuture<Void> woundDown;
 
     public Moves(MovePorts ports, MoveHost host) {
         this.ports = ports;
@@ -69,6 +73,9 @@ public final class Moves implements MoveStreams.Offers {
     public void begin(Versioned<VmRecord> record) {
         if (sessions.containsKey(record.value().id())) {
             return; // The existing session reports its end as usual.
+        }
+        if (woundDown != null) {
+            return; // The next agent settles the attempt.
         }
         SourceSession session = new SourceSession(ports, host, terms(record.value()), record, this::over);
         add(session);
@@ -104,6 +111,26 @@ public final class Moves implements MoveStreams.Offers {
     public void leaseIs(boolean isHeld) {
         MigrationEvent event = isHeld ? new MigrationEvent.LeaseHeld() : new MigrationEvent.LeaseLost();
         sessions.values().forEach(session -> session.post(event));
+    }
+
+    /**
+     * Ends the outgoing copies and begins no more, because the agent stops. A switch-over goes on: if either agent left
+     * during it, the guest would stay paused until the next one came.
+     *
+     * @return a stage that completes when no move is left, or after the limit
+     */
+    public CompletionStage<Void> windDown(Duration limit) {
+        CompletableFuture<Void> done = new CompletableFuture<>();
+        woundDown = done;
+        if (sessions.isEmpty()) {
+            done.complete(null);
+        } else {
+            sessions.values().stream()
+                    .filter(MoveSession::isSource)
+                    .forEach(session -> session.post(new MigrationEvent.AgentStops()));
+            ports.loop().after(limit, () -> done.complete(null));
+        }
+        return done;
     }
 
     /** Cuts all streams and silently drops the sessions. Guests and records are left for recovery. */
@@ -170,6 +197,11 @@ public final class Moves implements MoveStreams.Offers {
         if (sessions.isEmpty() && ticking != null) {
             ticking.cancel();
             ticking = null;
+        }
+        if (sessions.isEmpty() && woundDown != null) {
+            // The session has yet to tell the node where the guest is.
+            CompletableFuture<Void> done = woundDown;
+            ports.loop().execute(() -> done.complete(null));
         }
     }
 
