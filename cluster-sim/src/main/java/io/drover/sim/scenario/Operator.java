@@ -21,6 +21,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDefinitions;
 import java.util.ArrayList;
@@ -108,10 +109,19 @@ final class Operator {
             // A namesake may be there, and the refusal then asks for the identifier.
             VmSpec named =
                     cluster.world().hasRegistrations() ? vm.withHypervisorId(SimDefinitions.identifierOf(vm.id())) : vm;
-            acts.add(new Act.Add(
-                    named, Optional.empty(), !vm.isWatched() || isAnywhere(vm.id(), GuestState.RUNNING), false));
+            boolean isToRun = isAnywhere(vm.id(), GuestState.RUNNING) || (!vm.isWatched() && !isTiedToAFullHost(vm));
+            acts.add(new Act.Add(named, Optional.empty(), isToRun, false));
         }
         return acts;
+    }
+
+    /** A VM that is not protected starts only where it is, and other VMs may have taken its room. */
+    private boolean isTiedToAFullHost(VmSpec vm) {
+        return !vm.isProtected()
+                && cluster.world().machines().stream()
+                        .map(Machine::hypervisor)
+                        .anyMatch(host -> host.state(vm.id()).equals(Optional.of(GuestState.OFF))
+                                && host.memoryFree() < vm.memory());
     }
 
     private boolean isAnywhere(VmId vm, GuestState state) {
