@@ -24,6 +24,9 @@ final class StoreServer {
     /** The server missed writes while cut off, and its clients have not been notified. */
     boolean hasMissed;
 
+    /** The last transaction that could not be sent to it. */
+    long lastMissed;
+
     final Deque<Unanswered> unanswered = new ArrayDeque<>();
 
     StoreServer(Machine host) {

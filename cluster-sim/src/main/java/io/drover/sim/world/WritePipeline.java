@@ -228,6 +228,8 @@ public final class WritePipeline {
                         server.hasMissed = true;
                     } else if (server.hasMissed) {
                         ensemble.catchUp(number, zxid);
+                        // Watches must also fire for what it has missed after this transaction.
+                        server.hasMissed = server.lastMissed > zxid;
                     } else {
                         server.reach(zxid);
                         hint(number, changed);
@@ -235,6 +237,7 @@ public final class WritePipeline {
                 });
             } else {
                 server.hasMissed = true;
+                server.lastMissed = zxid;
             }
         }
     }
