@@ -207,6 +207,9 @@ final class OutsideActs {
         if (isHeld) {
             return Optional.empty();
         }
+        if (record.has(Kind.SAVED) && !vm.is(GuestState.SAVED)) {
+            return store(record.withoutOutsideAct(), "is no longer saved");
+        }
         boolean isUrgent = record.stopRequest()
                 .filter(request -> request.isUrgent() || core.isHostLeaving)
                 .isPresent();
@@ -215,9 +218,6 @@ final class OutsideActs {
                 && !isUrgent
                 && record.storageMove().isEmpty()) {
             return LEAVE_ALONE;
-        }
-        if (record.has(Kind.SAVED) && !vm.is(GuestState.SAVED)) {
-            return store(record.withoutOutsideAct(), "is no longer saved");
         }
         return record.spec().isWatched() ? watch(vm, record) : saved(vm, record);
     }
