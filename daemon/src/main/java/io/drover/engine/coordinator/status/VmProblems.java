@@ -85,8 +85,15 @@ final class VmProblems {
 
     /** Returns the problem of a VM that is wanted and has a host, but does not execute or answer. */
     private static Optional<Fault> ofGuest(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
-        if (!(vm.phase() instanceof Phase.Placed placed) || vm.desired() != DesiredState.RUNNING) {
+        if (vm.desired() != DesiredState.RUNNING) {
             return Optional.empty();
+        }
+        boolean lasts = since.plus(LONG_START).isBefore(view.now());
+        if (!(vm.phase() instanceof Phase.Placed placed)) {
+            boolean isUnclaimed = vm.phase() instanceof Phase.Assigned && condition.state() == VmState.STARTING;
+            return isUnclaimed && lasts
+                    ? Optional.of(FaultCatalog.vmStuckInStart(vm.id(), condition.message()))
+                    : Optional.empty();
         }
         Vitals vitals = Reports.guest(view, vm.id(), placed.owner())
                 .map(GuestReport::vitals)
@@ -104,7 +111,6 @@ final class VmProblems {
             return Optional.of(
                     FaultCatalog.storageLost(lostDisk.get(), List.of(placed.owner()), List.of(vm.id()), true));
         }
-        boolean lasts = since.plus(LONG_START).isBefore(view.now());
         VmState state = condition.state();
         if (state == VmState.STARTING && lasts) {
             return Optional.of(FaultCatalog.vmStuckInStart(vm.id(), condition.message()));
