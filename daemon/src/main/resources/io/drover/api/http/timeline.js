@@ -14,11 +14,11 @@ const SEVERITIES = Object.keys(LEVELS);
 
 let exportNews = nothing;
 
-/** Lists events, newest first. */
 /** Both hosts of a move tell how it has ended. */
 const isEcho = (event, before) =>
   event.subject === before?.subject && event.text === before.text && Date.parse(event.at) - Date.parse(before.at) < 1000;
 
+/** Lists events, newest first. */
 export const eventTable = (events) =>
   events.length === 0
     ? html`<p class="muted">No events.</p>`
