@@ -55,8 +55,10 @@ before(async () => {
   process.kill(pid);
   await eventually(() => assert.throws(() => process.kill(pid, 0)));
   agent = spawn(program("drover"), ["agent", "--config", config], { stdio: "ignore" });
-  await eventually(async () => assert.equal((await drover("status")).health, "Healthy"));
   await openTab();
+  // The status stays Healthy while an agent restarts, so it does not tell when the page is back.
+  await eventually(() => page.goto(origin + "/"));
+  await eventually(async () => assert.equal((await drover("status")).health, "Healthy"));
 });
 
 after(async () => {
@@ -95,7 +97,7 @@ test("an administrator of the domain adds ten VMs at once, drains a host and log
   await page.locator("dialog tbody tr").nth(9).waitFor();
   await inspect("add-ten");
   await confirm("Add");
-  await shows("#verdict", "10 VMs running");
+  await shows("#verdict", "10 VMs protected");
   await open("Hosts");
   await button("Drain node2").click();
   await confirm("Drain");
