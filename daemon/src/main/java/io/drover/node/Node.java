@@ -210,6 +210,7 @@ public final class Node {
                 && keeper != null
                 && keeper.hasLooked()
                 && keeper.isIdle()
+                && !keeper.holdsHandOver()
                 && moves.isIdle()
                 && !leave.isLeaving();
     }

@@ -415,8 +415,13 @@ public final class GuestKeeper {
         return permits.issue();
     }
 
-    /** Returns whether no hypervisor call is in progress, or held back for a moment. */
+    /** Returns whether no hypervisor call is in progress. */
     public boolean isIdle() {
-        return runner.isIdle() && !core.holdsHandOver();
+        return runner.isIdle();
+    }
+
+    /** Returns whether a registration has only just arrived, and is not passed on yet. */
+    public boolean holdsHandOver() {
+        return core.holdsHandOver();
     }
 }
