@@ -10,6 +10,7 @@ import io.drover.api.access.Logins;
 import io.drover.api.access.TlsProbe;
 import io.drover.api.http.PageAccess;
 import io.drover.config.AgentConfig;
+import io.drover.config.HypervisorConfig;
 import io.drover.config.TlsConfig;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.hyperv.host.DomainControllers;
@@ -100,9 +101,11 @@ final class AgentTls implements AutoCloseable {
         certificates.onChange(() -> channels.forEach(Channels::reconnect));
     }
 
-    /** Agents do not check these names, but browsers and other clients do. */
+    /** Agents do not check these names. Browsers and other clients do, and so does a QEMU that passes frames on. */
     private static List<String> hosts(AgentConfig config) {
-        return Stream.of(config.advertisedGrpc().host(), config.advertisedHttp().host(), "localhost", "127.0.0.1")
+        String own = config.advertisedGrpc().host();
+        String forMoves = config.hypervisor() instanceof HypervisorConfig.Qemu qemu ? qemu.migrationHost() : own;
+        return Stream.of(own, config.advertisedHttp().host(), forMoves, "localhost", "127.0.0.1")
                 .distinct()
                 .toList();
     }

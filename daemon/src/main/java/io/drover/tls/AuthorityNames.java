@@ -9,6 +9,7 @@ import org.bouncycastle.asn1.ASN1OctetString;
 import org.bouncycastle.asn1.DEROctetString;
 import org.bouncycastle.asn1.x509.Extension;
 import org.bouncycastle.asn1.x509.GeneralName;
+import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.GeneralSubtree;
 import org.bouncycastle.asn1.x509.NameConstraintValidatorException;
 import org.bouncycastle.asn1.x509.NameConstraints;
@@ -83,6 +84,18 @@ public record AuthorityNames(List<String> entries) {
         } catch (NameConstraintValidatorException e) {
             return false;
         }
+    }
+
+    /** Returns whether a certificate lacks one of these names and addresses, although its issuer may vouch for it. */
+    static boolean lacksAny(CertifiedKey key, List<String> hosts) {
+        X509Certificate issuer = key.chain().get(key.chain().size() - 1);
+        byte[] extension = key.certificate().getExtensionValue(Extension.subjectAlternativeName.getId());
+        List<GeneralName> present = extension == null
+                ? List.of()
+                : List.of(GeneralNames.getInstance(
+                                ASN1OctetString.getInstance(extension).getOctets())
+                        .getNames());
+        return hosts.stream().anyMatch(host -> covers(issuer, host) && !present.contains(nameOf(host)));
     }
 
     static GeneralName nameOf(String host) {

@@ -36,9 +36,7 @@ public final class NodeCertificates {
         this.node = node;
         this.hosts = List.copyOf(hosts);
         this.clock = clock;
-        if (hasAuthority()
-                && (Files.notExists(folder.identity())
-                        || isDue(CertifiedKey.read(folder.identity()).certificate()))) {
+        if (hasAuthority() && (Files.notExists(folder.identity()) || isDue(CertifiedKey.read(folder.identity())))) {
             issueOwn();
         }
         this.keys = TlsKeys.ofNode(folder, clock);
@@ -68,7 +66,7 @@ public final class NodeCertificates {
 
     /** Renews what is due, and takes up files that were replaced. After a failure the previous keys stay in use. */
     public synchronized void refresh() throws IOException {
-        if (hasAuthority() && isDue(keys.identity().certificate()) && !isRenewedOnDisk()) {
+        if (hasAuthority() && isDue(keys.identity()) && !isRenewedOnDisk()) {
             issueOwn();
         }
         reload();
@@ -83,7 +81,7 @@ public final class NodeCertificates {
     /** A renewed certificate cannot be loaded while another file is damaged. Issuing more would only fill the ledger. */
     private boolean isRenewedOnDisk() {
         try {
-            return !isDue(CertifiedKey.read(folder.identity()).certificate());
+            return !isDue(CertifiedKey.read(folder.identity()));
         } catch (IOException e) {
             return false;
         }
@@ -95,8 +93,12 @@ public final class NodeCertificates {
         }
     }
 
-    /** A certificate from the future, or one that lasts too long, was issued while the clock was wrong. A revoked node must not readmit itself. */
-    private boolean isDue(X509Certificate certificate) throws IOException {
+    /**
+     * A certificate from the future, or one that lasts too long, was issued while the clock was wrong. One that lacks an
+     * address is from before the host had it. A revoked node must not readmit itself.
+     */
+    private boolean isDue(CertifiedKey identity) throws IOException {
+        X509Certificate certificate = identity.certificate();
         Instant now = clock.instant();
         boolean isOutdated = certificate.getNotAfter().toInstant().isBefore(now.plus(RENEW_BEFORE))
                 || certificate.getNotBefore().toInstant().isAfter(now)
@@ -105,7 +107,8 @@ public final class NodeCertificates {
                         .toInstant()
                         .isAfter(now.plus(CertificateAuthority.LIFETIME).plus(RENEW_BEFORE))
                 || !certificate.getSubjectX500Principal().equals(node.toPrincipal());
-        return isOutdated && !CertificateLedger.read(folder.ledger()).isRevoked(certificate);
+        return (isOutdated || AuthorityNames.lacksAny(identity, hosts))
+                && !CertificateLedger.read(folder.ledger()).isRevoked(certificate);
     }
 
     private void issueOwn() throws IOException {

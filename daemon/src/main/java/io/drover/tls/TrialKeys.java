@@ -11,8 +11,10 @@ public final class TrialKeys {
     private TrialKeys() {}
 
     /** Installs a new authority in each data folder, and writes an administrator's credentials. */
-    public static void write(String cluster, List<Path> dataFolders, Path credentials, Instant now) throws IOException {
-        CertificateAuthority authority = CertificateAuthority.create(cluster, AuthorityNames.LOCAL, now);
+    public static void write(
+            String cluster, AuthorityNames names, List<Path> dataFolders, Path credentials, Instant now)
+            throws IOException {
+        CertificateAuthority authority = CertificateAuthority.create(cluster, names, now);
         for (Path folder : dataFolders) {
             new TlsFolder(folder.resolve("tls")).install(authority);
         }

@@ -63,6 +63,17 @@ class NodeCertificatesTest {
     }
 
     @Test
+    void newAddressIsCertifiedOnce() throws Exception {
+        certificates = new NodeCertificates(folder, NODE, List.of("localhost", "::1", "outside.invalid"), () -> now);
+        CertifiedKey renewed = certificates.keys().identity();
+
+        assertThat(renewed.certificate().getSubjectAlternativeNames())
+                .extracting(name -> (Object) name.get(1))
+                .containsExactly("localhost", "0:0:0:0:0:0:0:1");
+        assertThat(after(1)).isEqualTo(renewed);
+    }
+
+    @Test
     void revokedNodeDoesNotReadmitItself() throws IOException {
         certificates.merge(
                 List.of(CertificateLedger.Line.of(first.certificate(), NODE).revoked()));

@@ -4,6 +4,7 @@ import io.drover.platform.remote.LostCalls;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.TlsKeys;
 import io.drover.tls.TrialKeys;
 import io.grpc.InsecureChannelCredentials;
@@ -39,7 +40,9 @@ final class LabAgents implements AutoCloseable {
     /** Gives the configured nodes keys, and connects to them as an administrator from now on. */
     void requireTls(Path root) throws IOException {
         Path credentials = root.resolve("admin.pem");
-        TrialKeys.write("lab", names().stream().map(root::resolve).toList(), credentials, Instant.now());
+        AuthorityNames hosts = new AuthorityNames(
+                nodes().stream().map(node -> node.site().host()).toList());
+        TrialKeys.write("lab", hosts, names().stream().map(root::resolve).toList(), credentials, Instant.now());
         for (LabNode node : nodes()) {
             Files.writeString(node.config(), "\ntls: {mode: require}\n", StandardOpenOption.APPEND);
             link(node.name()).close();

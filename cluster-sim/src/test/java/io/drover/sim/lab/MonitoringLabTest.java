@@ -9,6 +9,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
 import java.io.File;
 import java.io.IOException;
@@ -168,7 +169,7 @@ class MonitoringLabTest {
                         .anyMatch(folder -> Files.isExecutable(Path.of(folder, "pwsh"))),
                 "pwsh is not installed");
         // A file of another cluster with the same name.
-        TrialKeys.write("lab", List.of(), root.resolve("stranger.pem"), Instant.now());
+        TrialKeys.write("lab", AuthorityNames.LOCAL, List.of(), root.resolve("stranger.pem"), Instant.now());
         Path output = root.resolve("pwsh.log");
         ProcessBuilder builder = new ProcessBuilder(
                         "pwsh",

@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.drover.model.ClusterSettings;
+import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -91,6 +92,7 @@ record LocalPlan(
         if (tls) {
             TrialKeys.write(
                     CLUSTER,
+                    AuthorityNames.LOCAL,
                     nodes.stream().map(node -> directory.resolve(node.name())).toList(),
                     credentials(),
                     now);
