@@ -118,7 +118,8 @@ test("a viewer can change nothing, and is thrown out on request", async () => {
     ["Hosts", ".host"],
     ["VMs", "tbody tr"],
     ["Placement", "#racks"],
-    ["Settings", "#settings"],
+    ["Operations", ".operation"],
+    ["Settings", ".settings tbody tr"],
   ]) {
     await open(tab);
     await page.locator(content).first().waitFor();
