@@ -227,7 +227,7 @@ public final class FaultCatalog {
     /** Takes what keeps the registration from being removed. */
     public static Fault staleRegistration(VmId vm, NodeId host, String why) {
         String text = "node " + host + " cannot take VM " + vm + ", of which it has a stale registration: " + why;
-        return Fault.of(FaultKind.STALE_REGISTRATION, vm + " on " + host, text).affecting(List.of(host), List.of(vm));
+        return Fault.of(FaultKind.STALE_REGISTRATION, vm + "@" + host, text).affecting(List.of(host), List.of(vm));
     }
 
     public static Fault vmRestarted(VmId vm, VmFailure last, Duration within) {
