@@ -102,6 +102,16 @@ final class VirtualCoordinationStage implements CoordinationStage {
         kernel.runUntil(kernel.now() + StoreClient.SESSION);
     }
 
+    /** Plays a moment, and skips the rest of a session's length. */
+    void skipASession() {
+        long to = kernel.now() + StoreClient.SESSION;
+        kernel.runUntil(kernel.now() + StoreClient.SESSION / 20);
+        await("a quiet moment", kernel::isQuiet);
+        long from = kernel.now();
+        kernel.leap(to);
+        ensemble.leapt(to - from);
+    }
+
     @Override
     public List<Integer> servers() {
         return IntStream.range(0, SERVERS).boxed().toList();

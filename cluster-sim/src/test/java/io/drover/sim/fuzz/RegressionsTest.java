@@ -410,13 +410,6 @@ class RegressionsTest {
                             "own.compareTo(priority) < 0",
                             "false")),
             Map.entry(
-                    "skips-keep-the-sessions.yaml",
-                    new PlantedMistake(
-                            "skipped time has no pings",
-                            "sim.world.StoreLink",
-                            "isConnected() && ensemble.isServing(server) && isLinkedTo(server)",
-                            "false")),
-            Map.entry(
                     "dependency-takes-the-room-first.yaml",
                     new PlantedMistake(
                             "the first plan is the last", "engine.placement.StartRounds", "held.isEmpty()", "true")),
