@@ -94,7 +94,7 @@ needs_of() { # PART
     has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | search | defects | mistakes | seeds | crashes | reproducible) ;;
+        fast | search | regressions | defects | mistakes | seeds | crashes | reproducible) ;;
         usual | upgrade-*) needs_qemu ;;
         extended)
             needs_qemu

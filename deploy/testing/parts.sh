@@ -11,8 +11,8 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
-    printf '%s\n' search defects mistakes seeds crashes extended page login scripts wine quickstart \
-        quickstart-busy quickstart-hyperv endurance packages reproducible
+    printf '%s\n' search regressions defects mistakes seeds crashes extended page login scripts wine \
+        quickstart quickstart-busy quickstart-hyperv endurance packages reproducible
     releases | awk '{ print "upgrade-" $2 }'
     local clusters alone='@Tag\("slow"\)|@Isolated'
     mapfile -t clusters < <(cluster_tests)
@@ -27,7 +27,8 @@ minutes_of() { # PART
     case $1 in
         usual) echo 28 ;;
         packages | mistakes | scripts) echo 22 ;;
-        search | defects | seeds | crashes | extended | quickstart-busy | endurance | reproducible | upgrade-*) echo 20 ;;
+        search | regressions | defects | seeds | crashes) echo 20 ;;
+        extended | quickstart-busy | endurance | reproducible | upgrade-*) echo 20 ;;
         *,* | ChangingHosts* | Failing* | LinuxGuest* | PatchNight* | WindowsCluster*) echo 20 ;;
         *) echo 15 ;;
     esac
@@ -163,9 +164,10 @@ run_part() { # PART
         # The tests that the two depths above run with fewer seeds.
         seeds) run_classes FuzzTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest ;;
         search)
-            test_unchecked -Dtest.tags=search \
-                -Dsurefire.excludes='**/DefectsTest.java,**/PlantedMistakesTest.java,**/TakeoverCrashesTest.java'
+            local own='**/RegressionsTest.java,**/DefectsTest.java,**/PlantedMistakesTest.java'
+            test_unchecked -Dtest.tags=search -Dsurefire.excludes="$own,**/TakeoverCrashesTest.java"
             ;;
+        regressions) run_classes RegressionsTest ;;
         defects) run_classes DefectsTest ;;
         mistakes) run_classes PlantedMistakesTest ;;
         crashes) run_classes TakeoverCrashesTest ;;
