@@ -66,6 +66,21 @@ tests:
           - {labels: '{alertname="DroverNodeQuarantined"}', value: 1}
           - {labels: '{alertname="DroverDrainFailed"}', value: 1}
 
+  - name: a patch night that went wrong fires soon
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="maintenance_stopped"}', values: 1x5}
+      - {series: 'drover_problem{job="drover", instance="a", kind="maintenance_failed", subject="hv2"}', values: 1x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 0m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="DroverMaintenanceStopped"}', value: 1}
+          - {labels: '{alertname="DroverMaintenanceFailed"}', value: 1}
+
   - name: other problems must last
     interval: 1m
     input_series:

@@ -201,6 +201,22 @@ groups:
           summary: 'No VM has left node {{ $labels.node }} for 30 minutes of its drain'
           description: '"drover status" says what the drain waits for.'
 
+      - alert: DroverMaintenanceStopped
+        expr: max by (job, subject) (drover_problem{kind="maintenance_stopped"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'A maintenance run has stopped before its last host'
+          description: '"drover status" says why, and how to go on.'
+
+      - alert: DroverMaintenanceFailed
+        expr: max by (job, subject) (drover_problem{kind="maintenance_failed"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The update of node {{ $labels.subject }} failed'
+          description: 'It is still out of service. "drover status" says why.'
+
       - alert: DroverRuleBroken
         expr: max by (job, subject) (drover_problem{kind="rule_broken"})
         for: 15m

@@ -16,11 +16,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-@Tag("integration")
-@Tag("extended")
 class AlertRulesTest {
     private static final Path FOLDER = Path.of("..", "deploy", "prometheus");
 
+    @Tag("integration")
+    @Tag("extended")
     @ParameterizedTest
     @ValueSource(strings = {"test rules drover.rules.test.yml", "check rules drover.rules.yml"})
     void promtoolIsContent(String arguments) throws IOException, InterruptedException {
