@@ -1,6 +1,5 @@
 # vm2 is found on node1, but off. While node3 is silent, it may have been moved on and run there, so it is not started.
 name: a VM that is found off waits for the word of all hosts
-seed: 272547
 nodes: {count: 3}
 registrations: true
 atomicSwitchOver: true
@@ -11,8 +10,10 @@ vms:
   - {name: vm3, owner: node3}
 timeline:
   - {at: 20s, commitUpgrade: {}}
+  # Its agent must not report the arrival.
+  - {at: 59s, process: {node: node1, action: freeze}}
   - {at: 60s, moveByHand: {vm: vm2, to: node1}}
-  - {at: 63s, power: {node: node1, on: false}}
+  - {at: 68s, power: {node: node1, on: false}}
   - {at: 240s, network: {node: node3, up: false}}
   - {at: 243s, power: {node: node1, on: true}}
 until: 6m
