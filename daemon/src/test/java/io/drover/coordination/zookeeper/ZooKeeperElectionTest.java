@@ -14,7 +14,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import org.apache.curator.framework.CuratorFramework;
 import org.apache.curator.framework.CuratorFrameworkFactory;
-import org.apache.curator.retry.RetryOneTime;
+import org.apache.curator.retry.RetryUntilElapsed;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -156,7 +156,8 @@ class ZooKeeperElectionTest {
     }
 
     private CuratorFramework admin() {
-        CuratorFramework admin = CuratorFrameworkFactory.newClient(fixture.ensemble.connect(), new RetryOneTime(1000));
+        CuratorFramework admin = CuratorFrameworkFactory.newClient(
+                fixture.ensemble.connect(), new RetryUntilElapsed((int) ClusterFixture.LIMIT.toMillis(), 200));
         admin.start();
         return admin;
     }

@@ -20,6 +20,7 @@ import io.drover.transport.Channels;
 import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
+import java.net.BindException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -76,7 +77,7 @@ class LeaseServiceTest {
         while (!localVoter.isIdle()) {
             Thread.onSpinWait();
         }
-        server = serve(0);
+        server = serve(TestPorts.of(1)[0]);
     }
 
     private Server serve(int port) throws IOException {
@@ -165,9 +166,10 @@ class LeaseServiceTest {
         int port = server.getPort();
         get(client.announce(address(), FIRST, Map.of(), 1, DEADLINE));
         server.shutdownNow().awaitTermination();
-        // It takes connections, and never says anything.
-        try (ServerSocket silent = new ServerSocket(port, 5, InetAddress.getLoopbackAddress())) {
-            assertThat(silent.isBound()).isTrue();
+        // It takes connections, and never says anything. The server's thread may release the port a moment late.
+        try (ServerSocket silent = await().ignoreException(BindException.class)
+                .until(() -> new ServerSocket(port, 5, InetAddress.getLoopbackAddress()), ServerSocket::isBound)) {
+            assertThat(silent.getLocalPort()).isEqualTo(port);
             // The first may still go by the connection that is being closed, which says so in several ways.
             String failure = "DEADLINE|UNAVAILABLE";
             for (int i = 0; i < 3; i++) {
