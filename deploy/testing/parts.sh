@@ -26,10 +26,10 @@ further_parts() {
 minutes_of() { # PART
     case $1 in
         usual) echo 28 ;;
-        packages | mistakes | scripts) echo 22 ;;
+        packages | mistakes | scripts | ChangingHosts*) echo 22 ;;
         search | regressions | defects | seeds | crashes) echo 20 ;;
         extended | quickstart-busy | endurance | reproducible | upgrade-*) echo 20 ;;
-        *,* | ChangingHosts* | Failing* | LinuxGuest* | PatchNight* | WindowsCluster*) echo 20 ;;
+        *,* | Failing* | LinuxGuest* | PatchNight* | WindowsCluster*) echo 20 ;;
         *) echo 15 ;;
     esac
 }
