@@ -169,11 +169,11 @@ class LeaseServiceTest {
         // It takes connections, and never says anything. The server's thread may release the port a moment late.
         try (ServerSocket silent = await().ignoreException(BindException.class)
                 .until(() -> new ServerSocket(port, 5, InetAddress.getLoopbackAddress()), ServerSocket::isBound)) {
-            assertThat(silent.getLocalPort()).isEqualTo(port);
+            String voter = "127.0.0.1:" + silent.getLocalPort();
             // The first may still go by the connection that is being closed, which says so in several ways.
             String failure = "DEADLINE|UNAVAILABLE";
             for (int i = 0; i < 3; i++) {
-                assertThatThrownBy(() -> get(client.renew("127.0.0.1:" + port, REQUEST, Duration.ofMillis(200))))
+                assertThatThrownBy(() -> get(client.renew(voter, REQUEST, Duration.ofMillis(200))))
                         .message()
                         .containsPattern(failure);
                 failure = "DEADLINE";
