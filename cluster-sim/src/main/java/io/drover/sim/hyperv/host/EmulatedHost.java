@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import io.drover.sim.hyperv.repository.CimObject;
 import io.drover.sim.hyperv.repository.Methods;
+import io.drover.sim.hyperv.repository.Ref;
 import io.drover.sim.hyperv.repository.Repository;
 import io.drover.sim.hyperv.schema.Method;
 import io.drover.sim.hyperv.schema.Schema;
@@ -149,6 +150,12 @@ public final class EmulatedHost implements Repository, Methods {
     @Override
     public List<CimObject> objectsOf(SchemaClass type) {
         return objects.of(type);
+    }
+
+    /** Builds only the VM that is asked for. Building all for each call would hold the site's lock, and stop its time. */
+    @Override
+    public List<CimObject> candidates(SchemaClass type, Ref target) {
+        return objects.vmSystem(type, target.key("Name")).map(List::of).orElseGet(() -> familyOf(type));
     }
 
     @Override

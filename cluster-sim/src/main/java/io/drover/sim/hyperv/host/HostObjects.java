@@ -6,6 +6,7 @@ import io.drover.sim.hyperv.schema.Schema;
 import io.drover.sim.hyperv.schema.SchemaClass;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -54,6 +55,12 @@ final class HostObjects {
         virtualization.put(ReferencePointMethods.POINT, new ReferencePointMethods(host)::objects);
         services.addTo(virtualization);
         associations.addTo(virtualization);
+    }
+
+    /** Returns the computer system of one VM, if that is the class and the host shows the VM. */
+    Optional<CimObject> vmSystem(SchemaClass type, String id) {
+        boolean isShown = host.hasService() && !host.misbehaviours().has(Misbehaviour.VMS_HIDDEN);
+        return isShown && type.name().equals("Msvm_ComputerSystem") ? vms.realisedSystem(type, id) : Optional.empty();
     }
 
     List<CimObject> of(SchemaClass type) {

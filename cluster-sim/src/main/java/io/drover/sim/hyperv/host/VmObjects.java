@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /** VMs, their settings and their components, as objects. */
 final class VmObjects {
@@ -100,6 +101,13 @@ final class VmObjects {
         }
         host.listed().stream().filter(each -> each.isPlanned == isPlanned).forEach(each -> all.add(system(type, each)));
         return all;
+    }
+
+    Optional<CimObject> realisedSystem(SchemaClass type, String id) {
+        return host.listed().stream()
+                .filter(each -> !each.isPlanned && each.id().equalsIgnoreCase(id))
+                .findFirst()
+                .map(each -> system(type, each));
     }
 
     CimObject hostSystem(SchemaClass type) {

@@ -23,10 +23,15 @@ public interface Repository {
         return all;
     }
 
+    /** Returns objects of a class and its subclasses, among them the one that the reference means, if there is one. */
+    default List<CimObject> candidates(SchemaClass type, Ref target) {
+        return familyOf(type);
+    }
+
     /** Resolves a reference. */
     default Optional<CimObject> find(Ref target) {
         return schema().findIgnoringCase(target.namespace(), target.className())
-                .flatMap(type -> familyOf(type).stream()
+                .flatMap(type -> candidates(type, target).stream()
                         .filter(each -> sameKeys(each.ref(), target))
                         .findFirst());
     }
