@@ -163,13 +163,7 @@ public final class EmulatedHosts implements AutoCloseable {
             settings.keytab().ifPresent(each -> authentications.add(new KerberosAuthentication(each, misbehaviours)));
         }
         return new HttpEndpoint(
-                port,
-                certificates.map(Certificates::ofHosts),
-                authentications,
-                service,
-                lock,
-                misbehaviours,
-                timeline::await);
+                port, certificates.map(Certificates::ofHosts), authentications, service, timeline, misbehaviours);
     }
 
     private WsmanService service(String name) {

@@ -59,8 +59,15 @@ final class HostObjects {
 
     /** Returns the computer system of one VM, if that is the class and the host shows the VM. */
     Optional<CimObject> vmSystem(SchemaClass type, String id) {
-        boolean isShown = host.hasService() && !host.misbehaviours().has(Misbehaviour.VMS_HIDDEN);
-        return isShown && type.name().equals("Msvm_ComputerSystem") ? vms.realisedSystem(type, id) : Optional.empty();
+        return showsVms() && isComputerSystem(type) ? vms.realisedSystem(type, id) : Optional.empty();
+    }
+
+    private boolean showsVms() {
+        return host.hasService() && !host.misbehaviours().has(Misbehaviour.VMS_HIDDEN);
+    }
+
+    private static boolean isComputerSystem(SchemaClass type) {
+        return type.name().equals("Msvm_ComputerSystem");
     }
 
     List<CimObject> of(SchemaClass type) {
@@ -70,10 +77,8 @@ final class HostObjects {
             return new KeyProtectors(host).objects(type);
         }
         boolean isOfService = type.namespace().equals(Schema.VIRTUALIZATION);
-        if (isOfService && !host.hasService()) {
-            return List.of();
-        } else if (isOfService && host.misbehaviours().has(Misbehaviour.VMS_HIDDEN)) {
-            return type.name().equals("Msvm_ComputerSystem") ? List.of(vms.hostSystem(type)) : List.of();
+        if (isOfService && !showsVms()) {
+            return host.hasService() && isComputerSystem(type) ? List.of(vms.hostSystem(type)) : List.of();
         }
         Function<SchemaClass, List<CimObject>> source =
                 isOfService ? virtualization.get(type.name()) : system.source(type.name());

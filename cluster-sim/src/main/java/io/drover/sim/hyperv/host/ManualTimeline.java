@@ -2,23 +2,14 @@ package io.drover.sim.hyperv.host;
 
 import java.time.Duration;
 import java.time.Instant;
-import java.util.PriorityQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.function.Supplier;
 
 /** A timeline that a test advances. Thread-safe. */
 public final class ManualTimeline implements Timeline {
     private final Object lock;
-    private final PriorityQueue<Event> events = new PriorityQueue<>();
+    private final Events events = new Events();
     private Instant now;
-    private long count;
-
-    private record Event(Instant at, long number, Runnable what) implements Comparable<Event> {
-        @Override
-        public int compareTo(Event other) {
-            int order = at.compareTo(other.at);
-            return order != 0 ? order : Long.compare(number, other.number);
-        }
-    }
 
     /**
      * Creates a stopped timeline.
@@ -40,7 +31,15 @@ public final class ManualTimeline implements Timeline {
     @Override
     public void after(Duration delay, Runnable what) {
         synchronized (lock) {
-            events.add(new Event(now.plus(delay), count++, what));
+            events.add(now.plus(delay), what);
+        }
+    }
+
+    /** Runs no event, because only {@link #advance} reaches one. */
+    @Override
+    public <T> T inTurn(Supplier<T> work) {
+        synchronized (lock) {
+            return work.get();
         }
     }
 
@@ -48,11 +47,10 @@ public final class ManualTimeline implements Timeline {
     public void advance(Duration length) {
         synchronized (lock) {
             Instant end = now.plus(length);
-            while (!events.isEmpty() && !events.peek().at().isAfter(end)) {
-                Event next = events.remove();
+            events.takeUntil(end, next -> {
                 now = next.at();
                 next.what().run();
-            }
+            });
             now = end;
         }
     }

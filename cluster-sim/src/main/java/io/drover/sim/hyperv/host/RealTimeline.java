@@ -6,8 +6,12 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 
-/** A timeline that runs in real time or faster. It owns a thread until it is closed. */
+/**
+ * A timeline that runs in real time or faster. It owns a thread until it is closed. Callers run the due events too: that
+ * thread queues for the site lock behind them, so under many calls a job of half a second would last for seconds.
+ */
 public final class RealTimeline implements Timeline {
     private static final Logger LOG = System.getLogger(RealTimeline.class.getName());
 
@@ -15,6 +19,7 @@ public final class RealTimeline implements Timeline {
     private final double speed;
     private final Instant begunAt;
     private final long begunNanos = System.nanoTime();
+    private final Events events = new Events();
     private final ScheduledThreadPoolExecutor thread;
 
     /**
@@ -32,7 +37,6 @@ public final class RealTimeline implements Timeline {
             made.setDaemon(true);
             return made;
         });
-        thread.setRemoveOnCancelPolicy(true);
     }
 
     @Override
@@ -42,24 +46,39 @@ public final class RealTimeline implements Timeline {
 
     @Override
     public void after(Duration delay, Runnable what) {
-        if (thread.isShutdown()) {
-            return;
+        synchronized (lock) {
+            if (!thread.isShutdown()) {
+                events.add(instant().plus(delay), what);
+                var unused = thread.schedule(this::catchUp, real(delay), TimeUnit.NANOSECONDS);
+            }
         }
-        var unused = thread.schedule(() -> run(what), real(delay), TimeUnit.NANOSECONDS);
     }
 
-    private void run(Runnable what) {
+    @Override
+    public <T> T inTurn(Supplier<T> work) {
+        synchronized (lock) {
+            catchUp();
+            return work.get();
+        }
+    }
+
+    private void catchUp() {
+        synchronized (lock) {
+            events.takeUntil(instant(), RealTimeline::run);
+        }
+    }
+
+    private static void run(Events.Event event) {
         try {
-            synchronized (lock) {
-                what.run();
-            }
+            event.what().run();
         } catch (RuntimeException e) {
             LOG.log(Level.ERROR, "an event of an emulated host failed", e);
         }
     }
 
+    /** Rounds up, so that the thread does not wake before its event is due. */
     private long real(Duration length) {
-        return (long) (length.toNanos() / speed);
+        return (long) Math.ceil(length.toNanos() / speed);
     }
 
     @Override
@@ -73,6 +92,9 @@ public final class RealTimeline implements Timeline {
 
     @Override
     public void close() {
-        thread.shutdownNow();
+        synchronized (lock) {
+            thread.shutdownNow();
+            events.clear();
+        }
     }
 }

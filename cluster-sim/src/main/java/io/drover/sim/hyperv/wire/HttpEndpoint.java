@@ -5,12 +5,12 @@ import com.sun.net.httpserver.HttpServer;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsParameters;
 import com.sun.net.httpserver.HttpsServer;
+import io.drover.sim.hyperv.host.Timeline;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviours;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -18,7 +18,6 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLParameters;
 
@@ -37,10 +36,9 @@ public final class HttpEndpoint implements AutoCloseable {
     private final HttpServer server;
     private final ExecutorService threads;
     private final WsmanService service;
-    private final Object lock;
+    private final Timeline timeline;
     private final Misbehaviours misbehaviours;
     private final List<Authentication> authentications;
-    private final Consumer<Duration> wait;
 
     /**
      * Opens the port.
@@ -48,23 +46,20 @@ public final class HttpEndpoint implements AutoCloseable {
      * @param port 0 for any
      * @param tls empty for plain HTTP
      * @param authentications a caller must pass one of these
-     * @param lock held while the service handles a request
-     * @param wait sleeps by the host's clock
+     * @param timeline gives each request its turn, and delays answers
      */
     public HttpEndpoint(
             int port,
             Optional<SSLContext> tls,
             List<Authentication> authentications,
             WsmanService service,
-            Object lock,
-            Misbehaviours misbehaviours,
-            Consumer<Duration> wait)
+            Timeline timeline,
+            Misbehaviours misbehaviours)
             throws IOException {
         this.service = service;
-        this.lock = lock;
+        this.timeline = timeline;
         this.misbehaviours = misbehaviours;
         this.authentications = List.copyOf(authentications);
-        this.wait = wait;
         if (tls.isPresent()) {
             HttpsServer secure = Listeners.secure(port);
             secure.setHttpsConfigurator(new Configurator(tls.get()));
@@ -148,12 +143,9 @@ public final class HttpEndpoint implements AutoCloseable {
         if (!service.meter().admit()) {
             return;
         }
-        WsmanService.Answer answer;
-        synchronized (lock) {
-            answer = service.answer(request);
-        }
+        WsmanService.Answer answer = timeline.inTurn(() -> service.answer(request));
         if (!answer.delay().isZero()) {
-            wait.accept(answer.delay());
+            timeline.await(answer.delay());
         }
         // Closing the exchange before any of the response is sent closes the connection.
         if (!misbehaviours.has(Misbehaviour.ANSWERS_LOST) && !misbehaviours.has(Misbehaviour.CONNECTIONS_RESET)) {
