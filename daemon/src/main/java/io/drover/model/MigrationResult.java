@@ -37,6 +37,8 @@ public record MigrationResult(
         SUCCEEDED,
         /** The guest runs on the source. */
         FAILED,
+        /** The guest runs on the source, because one of the hosts had no free migration slot. Neither is at fault. */
+        NO_SLOT,
         /** The guest runs on the source, as asked. */
         CANCELLED,
         /**

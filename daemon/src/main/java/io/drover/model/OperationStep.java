@@ -13,6 +13,7 @@ import java.util.Optional;
  * @param source its node when the operation starts; empty if it is not running
  * @param target its destination, once chosen
  * @param attempts attempts so far
+ * @param attemptsPutOff those of them that found no free migration slot, and so count against no limit
  * @param refusedBy targets that refused permanently
  * @param notBefore the earliest time for the next attempt
  * @param startedAt when the last attempt started
@@ -31,6 +32,7 @@ public record OperationStep(
         Optional<NodeId> target,
         StepState state,
         int attempts,
+        int attemptsPutOff,
         List<NodeId> refusedBy,
         Optional<Instant> notBefore,
         Optional<Instant> startedAt,
@@ -114,6 +116,13 @@ public record OperationStep(
                 .remedy("")
                 .result(Optional.empty())
                 .cancelRequested(false)
+                .build();
+    }
+
+    /** Returns a copy whose last attempt counts against no limit. */
+    public OperationStep putOff() {
+        return OperationStepBuilder.builder(this)
+                .attemptsPutOff(attemptsPutOff + 1)
                 .build();
     }
 

@@ -19,7 +19,7 @@ public record StorageMove(OperationId operation, int attempt, StoragePlan plan) 
      */
     public MigrationResult result(
             NodeId node, MigrationResult.Outcome outcome, String reason, String remedy, Duration duration) {
-        boolean isRetryable = outcome == MigrationResult.Outcome.FAILED;
+        boolean isRetryable = outcome == MigrationResult.Outcome.FAILED || outcome == MigrationResult.Outcome.NO_SLOT;
         return new MigrationResult(
                 operation,
                 attempt,

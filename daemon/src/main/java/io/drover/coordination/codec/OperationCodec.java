@@ -118,6 +118,9 @@ public final class OperationCodec {
                 .setMessage(step.message())
                 .setRemedy(step.remedy())
                 .setCancelRequested(step.cancelRequested());
+        if (step.attemptsPutOff() > 0) {
+            message.setAttemptsPutOff(step.attemptsPutOff());
+        }
         if (!step.storage().isEmpty()) {
             message.setStorage(StorageCodec.toProto(step.storage()));
         }
@@ -140,6 +143,7 @@ public final class OperationCodec {
                 IdCodec.node(message.getTarget()),
                 Enums.STEP_STATE.fromProto(message.getState()),
                 message.getAttempts(),
+                message.getAttemptsPutOff(),
                 IdCodec.nodes(message.getRefusedByList()),
                 message.hasNotBefore() ? Optional.of(Times.fromProto(message.getNotBefore())) : Optional.empty(),
                 message.hasStartedAt() ? Optional.of(Times.fromProto(message.getStartedAt())) : Optional.empty(),

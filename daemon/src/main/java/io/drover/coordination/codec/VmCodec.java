@@ -150,7 +150,7 @@ public final class VmCodec {
     }
 
     public static io.drover.proto.v1.MigrationResult toProto(MigrationResult result) {
-        return io.drover.proto.v1.MigrationResult.newBuilder()
+        io.drover.proto.v1.MigrationResult.Builder message = io.drover.proto.v1.MigrationResult.newBuilder()
                 .setOperation(result.operation().value())
                 .setAttempt(result.attempt())
                 .setSource(result.source().value())
@@ -164,8 +164,11 @@ public final class VmCodec {
                 .setBlackout(Times.toProto(result.blackout()))
                 .setDuration(Times.toProto(result.duration()))
                 .setHypervisorTime(Times.toProto(result.hypervisorTime()))
-                .setBytes(result.bytes())
-                .build();
+                .setBytes(result.bytes());
+        if (result.outcome() == MigrationResult.Outcome.NO_SLOT) {
+            message.setNoSlot(true);
+        }
+        return message.build();
     }
 
     public static MigrationResult fromProto(io.drover.proto.v1.MigrationResult message) {
@@ -251,6 +254,8 @@ public final class VmCodec {
             return MigrationResult.Outcome.SUCCEEDED;
         } else if (message.getLost()) {
             return MigrationResult.Outcome.LOST;
+        } else if (message.getNoSlot()) {
+            return MigrationResult.Outcome.NO_SLOT;
         }
         return message.getCancelled() ? MigrationResult.Outcome.CANCELLED : MigrationResult.Outcome.FAILED;
     }

@@ -56,7 +56,7 @@ final class MigrationText {
                             + remedy);
         }
         return attempt.reason(
-                isCancelled ? Severity.INFO : Severity.WARNING,
+                result.outcome() == MigrationResult.Outcome.FAILED ? Severity.WARNING : Severity.INFO,
                 "did not move from " + result.source() + " to " + result.target() + ": "
                         + (isCancelled ? "cancelled: " : "") + result.reason() + remedy);
     }

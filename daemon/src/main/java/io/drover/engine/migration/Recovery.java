@@ -198,6 +198,7 @@ public final class Recovery {
         boolean isTakenBack = isDeparted
                 && record.lastMigration()
                         .filter(last -> last.outcome() == MigrationResult.Outcome.FAILED
+                                || last.outcome() == MigrationResult.Outcome.NO_SLOT
                                 || last.outcome() == MigrationResult.Outcome.CANCELLED)
                         .filter(last -> last.source().equals(self))
                         .isPresent();

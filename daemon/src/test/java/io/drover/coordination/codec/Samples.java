@@ -361,6 +361,7 @@ final class Samples {
                 Optional.of(HV2),
                 StepState.FAILED,
                 3,
+                2,
                 List.of(HV2),
                 Optional.of(AT.plusSeconds(1)),
                 Optional.of(AT.plusSeconds(2)),

@@ -63,6 +63,8 @@ final class FakeMigrations {
             takeBack(record, migration, MigrationResult.Outcome.FAILED, target.id() + " does not answer", true);
         } else if (end == MoveScript.End.BUSY) {
             takeBack(record, migration, MigrationResult.Outcome.FAILED, target.id() + " is busy", true);
+        } else if (end == MoveScript.End.FINDS_NO_SLOT) {
+            takeBack(record, migration, MigrationResult.Outcome.NO_SLOT, target.id() + " has no slot", true);
         } else if (end == MoveScript.End.REFUSES) {
             takeBack(
                     record,

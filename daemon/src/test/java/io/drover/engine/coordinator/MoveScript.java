@@ -12,6 +12,8 @@ public interface MoveScript {
         ARRIVES,
         /** The target refuses at once; it may take it another time. */
         BUSY,
+        /** The target's migration slots are taken. */
+        FINDS_NO_SLOT,
         /** The target refuses at once, and would again. */
         REFUSES,
         /** The copy breaks off on its way. */

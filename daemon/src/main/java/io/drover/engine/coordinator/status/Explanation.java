@@ -66,7 +66,9 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                 .filter(last -> last.outcome() != MigrationResult.Outcome.SUCCEEDED)
                 .filter(last -> vm.phase().node().equals(Optional.of(last.source())))
                 .ifPresent(last -> sentences.add("its last move, " + last.source() + " to " + last.target() + ", "
-                        + last.outcome().name().toLowerCase(Locale.ROOT)
+                        + (last.outcome() == MigrationResult.Outcome.NO_SLOT
+                                ? "found no slot"
+                                : last.outcome().name().toLowerCase(Locale.ROOT))
                         + (last.reason().isEmpty() ? "" : ": " + last.reason())));
         for (VmFailure failure : vm.failures()) {
             sentences.add("at " + failure.at().truncatedTo(ChronoUnit.SECONDS) + " on " + failure.node() + ": "

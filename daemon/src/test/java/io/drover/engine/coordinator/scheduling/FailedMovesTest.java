@@ -72,6 +72,19 @@ class FailedMovesTest {
         assertThat(gap(2)).isBetween(Duration.ofSeconds(16), Duration.ofSeconds(18));
     }
 
+    @Test
+    void triesThatFindNoSlotLeaveAllOthers() {
+        ClusterModel cluster = cluster(
+                2,
+                (vm, source, target, attempt) -> attempt <= 4 ? MoveScript.End.FINDS_NO_SLOT : MoveScript.End.BREAKS);
+        OperationId drain = cluster.begin(Requests.drain("hv1"));
+
+        cluster.until(() -> cluster.operation(drain).state().isFinal(), Duration.ofMinutes(10));
+
+        assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.FAILED);
+        assertThat(tries).hasSize(4 + ClusterSettings.UNSTORED.attemptsPerStep());
+    }
+
     private Duration gap(int after) {
         return Duration.between(tries.get(after).at(), tries.get(after + 1).at());
     }

@@ -110,6 +110,7 @@ public final class MoveSteps {
             case SUCCEEDED -> step.ended(StepState.DONE, now, "", "", Optional.of(MigrationFigures.of(ended)));
             case CANCELLED -> cancelled(round, operation, step, ended);
             case FAILED -> Retries.again(round, operation, step, ended.reason(), ended.remedy(), ended.retryable());
+            case NO_SLOT -> Retries.again(round, operation, step.putOff(), ended.reason(), ended.remedy(), true);
             case LOST -> LostInMigration.settle(round, operation, step, vm, ended);
         };
     }
@@ -138,7 +139,7 @@ public final class MoveSteps {
     /** Starts the waiting steps that can start, and records what the others are waiting for. */
     public static Operation start(Round round, Operation operation) {
         return operation.mapSteps(step -> {
-            if (step.state() != StepState.WAITING || !isDue(round, step)) {
+            if (step.state() != StepState.WAITING || !isDue(round, operation, step)) {
                 return step;
             }
             Optional<NodeId> planned = round.unplan(step.vm());
@@ -283,7 +284,11 @@ public final class MoveSteps {
     }
 
     /** Returns whether the retry delay is over. An impossibly long one came from a clock that was ahead. */
-    private static boolean isDue(Round round, OperationStep step) {
+    private static boolean isDue(Round round, Operation operation, OperationStep step) {
+        if (step.kind() == MoveKind.LIVE && ShutdownRules.isOutOfTime(round, operation, false)) {
+            // The guest needs all the time that is left to shut down before its host.
+            return true;
+        }
         Instant now = round.view().now();
         Instant latest = now.plus(round.view().settings().delayAfter(step.attempts()));
         return step.notBefore()

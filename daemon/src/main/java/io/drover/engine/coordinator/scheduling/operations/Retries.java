@@ -18,7 +18,7 @@ final class Retries {
             Round round, Operation operation, OperationStep step, String why, String remedy, boolean retryable) {
         ClusterSettings settings = round.view().settings();
         Instant now = round.view().now();
-        boolean exhausted = step.attempts() >= settings.attemptsPerStep()
+        boolean exhausted = step.attempts() - step.attemptsPutOff() >= settings.attemptsPerStep()
                 && operation.deadline().isEmpty();
         if (operation.isForShutdown() && !operation.cancelRequested()) {
             // The host will not wait, so a VM that fails to migrate live is restarted elsewhere.
