@@ -22,6 +22,8 @@ public final class HypervisorException extends RuntimeException {
         IMPORT_FAILED,
         /** The host does not have enough memory. */
         OUT_OF_MEMORY,
+        /** A host already takes part in as many migrations as it allows. Nothing was begun. */
+        NO_SLOT,
         /** The operation timed out. */
         TIMEOUT,
         /** Anything else. */

@@ -28,6 +28,13 @@ public interface SendListener {
      */
     void stayed(boolean cancelled, String reason);
 
+    /**
+     * The guest is still running here, because one of the hosts had no free migration slot.
+     *
+     * @param remedy the suggested fix
+     */
+    void foundNoSlot(String reason, String remedy);
+
     /** The guest's location is unknown, so both hosts must be checked. */
     void unclear(String reason);
 }

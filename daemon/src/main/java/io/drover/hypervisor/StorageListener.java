@@ -19,6 +19,13 @@ public interface StorageListener {
      */
     void stayed(boolean cancelled, String reason, String remedy);
 
+    /**
+     * The files have not moved, because the host had no free slot for that.
+     *
+     * @param remedy the suggested fix
+     */
+    void foundNoSlot(String reason, String remedy);
+
     /** The move may be partial or its outcome is unknown, so the host must be checked. */
     void unclear(String reason);
 }

@@ -39,6 +39,11 @@ public final class SendRecord implements SendListener {
     }
 
     @Override
+    public void foundNoSlot(String reason, String remedy) {
+        over(new Outcome("no slot", reason, Duration.ZERO, 0));
+    }
+
+    @Override
     public void unclear(String reason) {
         over(new Outcome("unclear", reason, Duration.ZERO, 0));
     }

@@ -32,6 +32,11 @@ public final class StorageRecord implements StorageListener {
     }
 
     @Override
+    public void foundNoSlot(String reason, String remedy) {
+        over(new Outcome("no slot", reason, remedy));
+    }
+
+    @Override
     public void unclear(String reason) {
         over(new Outcome("unclear", reason, ""));
     }

@@ -165,7 +165,11 @@ class MigrationsTest extends TwoAgents {
         await().until(() -> !b.refusals.isEmpty());
         assertThat(b.refusals).containsExactly(cause);
         assertThat(record().lastMigration()).hasValueSatisfying(result -> {
-            assertThat(result.outcome()).isEqualTo(MigrationResult.Outcome.FAILED);
+            assertThat(result.outcome())
+                    .isEqualTo(
+                            cause == RefusalCause.NO_SLOT
+                                    ? MigrationResult.Outcome.NO_SLOT
+                                    : MigrationResult.Outcome.FAILED);
             assertThat(result.reason()).contains("b");
             assertThat(result.remedy()).isNotEmpty();
             assertThat(result.retryable()).isEqualTo(isRetryable);

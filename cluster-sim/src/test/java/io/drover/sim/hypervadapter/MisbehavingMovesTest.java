@@ -202,8 +202,7 @@ class MisbehavingMovesTest extends MisbehavingMovesFixture {
         executesOnlyOn("HV2");
     }
 
-    @Test
-    void moveBeyondTheLimitIsRefusedByTheTargetBeforeItBegins() throws Exception {
+    private void takeBothSlots() throws Exception {
         site.hosts.network(2, 0);
         for (String name : List.of("first", "second")) {
             VmId vm = new VmId(name);
@@ -220,7 +219,21 @@ class MisbehavingMovesTest extends MisbehavingMovesFixture {
             source.migration().send(vm, incoming.endpoint(), USUAL, told);
             awaitMoving(told);
         }
-        HypervisorException refusal = refused(Kind.REFUSED, this::receive);
+    }
+
+    @Test
+    void aMoveThatLosesTheLastSlotToAnotherSaysSo() throws Exception {
+        LiveMigration.Incoming incoming = receive();
+        takeBothSlots();
+
+        assertThat(send(incoming).await().kind()).isEqualTo("no slot");
+        executesOnlyOn("HV1");
+    }
+
+    @Test
+    void moveBeyondTheLimitIsRefusedByTheTargetBeforeItBegins() throws Exception {
+        takeBothSlots();
+        HypervisorException refusal = refused(Kind.NO_SLOT, this::receive);
         assertThat(refusal).hasMessageContaining(HypervProblem.BUSY_RETRY.cause());
         assertThat(refusal.remedy()).isEqualTo(HypervProblem.BUSY_RETRY.remedy());
         executesOnlyOn("HV1");

@@ -250,6 +250,26 @@ class HypervOtherHandsTest {
         estate.awaitTruth("pinned", "restarts 1 hosts HV1");
     }
 
+    @Test
+    @Order(12)
+    void movesWaitWhileOthersHaveTakenTheSlotsOfEitherHost() throws Exception {
+        estate.awaitAllUp();
+        estate.add("leaving", "node1", "");
+        estate.add("coming", "node3", "");
+        for (String large : List.of("large1", "large2")) {
+            estate.create(large, "node1", "&mib=32768");
+            estate.control("vm/move?to=hv2&vm=" + large);
+        }
+
+        estate.succeeds("vm migrate leaving --to node3");
+        estate.succeeds("vm migrate coming --to node2");
+
+        estate.awaitRunning("leaving", "node3");
+        estate.awaitRunning("coming", "node2");
+        assertThat(estate.events("leaving")).contains("limit of simultaneous migrations", "try 4");
+        assertThat(estate.events("coming")).contains("limit of simultaneous migrations", "try 4");
+    }
+
     private static void allowClosingHandles(String node) throws IOException {
         Path file = estate.cluster.configOf(node);
         String server = estate.cluster.addresses().path("fileServer").asText();
@@ -260,7 +280,7 @@ class HypervOtherHandsTest {
     }
 
     @Test
-    @Order(12)
+    @Order(13)
     void anAgentThatMayCloseADeadHostsHandlesDoesNotWaitForTheFileServer() throws Exception {
         estate.awaitAllUp();
         estate.add("urgent", "node2", "");

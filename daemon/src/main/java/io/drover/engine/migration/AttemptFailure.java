@@ -5,7 +5,7 @@ import io.drover.model.MigrationResult;
 /**
  * Why an attempt did not move the guest.
  *
- * @param outcome failed, cancelled or lost
+ * @param outcome any but success
  * @param reason what went wrong, or who cancelled
  * @param remedy the suggested fix; may be empty
  * @param isRetryable false if the same target would refuse again
@@ -17,6 +17,11 @@ public record AttemptFailure(MigrationResult.Outcome outcome, String reason, Str
     /** A failure that a retry might avoid. */
     public static AttemptFailure failed(String reason, String remedy) {
         return new AttemptFailure(MigrationResult.Outcome.FAILED, reason, remedy, true);
+    }
+
+    /** A host has no free migration slot, so nothing was begun. */
+    public static AttemptFailure noSlot(String reason, String remedy) {
+        return new AttemptFailure(MigrationResult.Outcome.NO_SLOT, reason, remedy, true);
     }
 
     /** A failure that a retry would repeat. */

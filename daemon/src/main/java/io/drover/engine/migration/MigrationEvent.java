@@ -38,6 +38,9 @@ public sealed interface MigrationEvent {
     /** The hypervisor failed the action or did not confirm it. */
     record ActFailed(GuestAct act, String text, String remedy) implements ForSource, ForTarget {}
 
+    /** The hypervisor has not begun to send or receive, because a host has no free migration slot. */
+    record NoSlot(String text, String remedy) implements ForSource, ForTarget {}
+
     /**
      * The hypervisor's report on the guest.
      *

@@ -17,10 +17,10 @@ import java.util.Optional;
  *   <li>{@link State#OFFERED}: to {@code SENDING} once accepted; to {@code TAKING_BACK} on a refusal, a cancel, a
  *       timeout or a broken stream.
  *   <li>{@link State#SENDING}: to {@code HANDED_OVER}, sending HandOver, when the guest has departed and the stream is
- *       open; to {@code TAKING_BACK} when the guest stayed, or departed after the stream broke or the target failed or fell silent; to
- *       {@code LOOKING} when the hypervisor cannot tell. A cancel, a broken stream, a failed target, lease loss and the
- *       time limit all abort the transfer, but only before the switch-over begins. Cancelling the last part of the copy
- *       could leave the guest running here and complete on the target.
+ *       open; to {@code TAKING_BACK} when the guest stayed, or departed after the stream broke or the target failed or
+ *       fell silent; to {@code LOOKING} when the hypervisor cannot tell or has no slot. A cancel, a broken stream, a
+ *       failed target, lease loss and the time limit all abort the transfer, but only before the switch-over begins.
+ *       Cancelling the last part of the copy could leave the guest running here and complete on the target.
  *   <li>{@link State#LOOKING}: as for {@code SENDING}, once the hypervisor reports the guest's state.
  *   <li>{@link State#HANDED_OVER}: to {@code LEAVING} once the stream or the record shows the target's commit; to
  *       {@code TAKING_BACK} only on TargetFailed or the target's note. An atomic hypervisor goes through
@@ -185,6 +185,8 @@ public final class SourceMigration extends MigrationSide {
             actDone(done.act());
         } else if (event instanceof MigrationEvent.ActFailed failed) {
             actFailed(failed);
+        } else if (event instanceof MigrationEvent.NoSlot full) {
+            noSlot(full);
         } else if (event instanceof MigrationEvent.GuestSeen guest) {
             guestSeen(guest);
         } else {
@@ -204,10 +206,7 @@ public final class SourceMigration extends MigrationSide {
 
     private void rejected(Refusal refusal) {
         if (state == State.OFFERED) {
-            String text = "node " + attempt.migrating().target() + " refused: " + refusal.text();
-            AttemptFailure refused =
-                    new AttemptFailure(MigrationResult.Outcome.FAILED, text, refusal.remedy(), refusal.isRetryable());
-            takeBack(true, refused);
+            takeBack(true, refusal.ending("node " + attempt.migrating().target() + " refused: " + refusal.text()));
         }
     }
 
@@ -390,6 +389,15 @@ public final class SourceMigration extends MigrationSide {
         } else if (act == GuestAct.TURN_OFF && state == State.TURNING_OFF) {
             finish(notMoved());
         } else if (act == GuestAct.ABANDON && state == State.LOOKING) {
+            act(GuestAct.LOOK);
+        }
+    }
+
+    /** Like any error, this does not prove that the guest is still here. */
+    private void noSlot(MigrationEvent.NoSlot full) {
+        if (state == State.SENDING) {
+            ending = ending.or(() -> Optional.of(AttemptFailure.noSlot(full.text(), full.remedy())));
+            state = State.LOOKING;
             act(GuestAct.LOOK);
         }
     }

@@ -145,6 +145,8 @@ public final class TargetMigration extends MigrationSide {
             actDone(done.act());
         } else if (event instanceof MigrationEvent.ActFailed failed) {
             actFailed(failed);
+        } else if (event instanceof MigrationEvent.NoSlot full) {
+            refuse(RefusalCause.NO_SLOT, full.text(), full.remedy());
         } else if (event instanceof MigrationEvent.GuestSeen guest) {
             guestSeen(guest.state());
         } else {
@@ -350,17 +352,24 @@ public final class TargetMigration extends MigrationSide {
 
     private void actFailed(MigrationEvent.ActFailed failed) {
         if (failed.act() == GuestAct.RECEIVE && state == State.PREPARING) {
-            String text = "node " + attempt.self() + " cannot receive the guest: " + failed.text();
-            Refusal refusal = new Refusal(RefusalCause.HYPERVISOR_FAILED, text, failed.remedy(), true);
-            act(new MigrationAction.SendReject(refusal));
-            act(new MigrationAction.ReleasePromise());
-            finish(attempt.notMoved(AttemptFailure.failed(text, failed.remedy())));
+            refuse(RefusalCause.HYPERVISOR_FAILED, failed.text(), failed.remedy());
         } else if (failed.act() == GuestAct.RESUME && state == State.RESUMING) {
             resumeFailed(failed);
         } else if (state == State.LOOKING || state == State.DISCARDING || state == State.TURNING_OFF) {
             tell(Severity.ERROR, failed.act() + " failed, trying again: " + failed.text());
             retryLater();
         }
+    }
+
+    private void refuse(RefusalCause cause, String why, String remedy) {
+        if (state != State.PREPARING) {
+            return;
+        }
+        String text = "node " + attempt.self() + " cannot receive the guest: " + why;
+        Refusal refusal = new Refusal(cause, text, remedy, true);
+        act(new MigrationAction.SendReject(refusal));
+        act(new MigrationAction.ReleasePromise());
+        finish(attempt.notMoved(refusal.ending(text)));
     }
 
     private void resumeFailed(MigrationEvent.ActFailed failed) {

@@ -36,7 +36,7 @@ public enum HypervProblem {
             Kind.OUT_OF_MEMORY, "the host does not have enough memory", "free memory on that host or choose another"),
     /** Event 21501 without a code: too many migrations at a time. */
     BUSY_RETRY(
-            Kind.REFUSED,
+            Kind.NO_SLOT,
             "the host has reached its limit of simultaneous migrations",
             "try again when another migration has ended, or raise the limit with: Set-VMHost"
                     + " -MaximumVirtualMachineMigrations"),

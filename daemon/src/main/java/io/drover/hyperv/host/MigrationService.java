@@ -80,6 +80,11 @@ public final class MigrationService {
             addresses = List.copyOf(addresses);
         }
 
+        /** Returns whether the host runs as many migrations, or as many storage moves, as it allows. */
+        public boolean isAtALimit() {
+            return active >= most || activeStorage >= mostStorage;
+        }
+
         /** Returns what currently blocks an incoming migration. */
         public Optional<Obstacle> obstacle() {
             if (!isOn || addresses.isEmpty()) {

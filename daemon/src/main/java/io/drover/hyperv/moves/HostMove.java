@@ -8,11 +8,13 @@ import io.drover.hyperv.calls.JobView;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Registration;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.model.MoveProgress;
 import io.drover.model.VmId;
@@ -68,7 +70,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     abstract Runnable succeeded();
 
     /** Handles a move not known to have succeeded. The location of the VM and its files decides. */
-    abstract Runnable judge(String reason, String remedy);
+    abstract Runnable judge(Kind kind, String reason, String remedy);
 
     /** Handles a move whose outcome is unknown. */
     abstract Runnable unclear(String reason);
@@ -160,7 +162,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
             return judge(e);
         }
         if (isCancelled) {
-            return judge("cancelled", "");
+            return judge(Kind.FAILED, "cancelled", "");
         }
         return migrate(checked);
     }
@@ -210,7 +212,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
                 return unclear(LET_GO);
             }
         }
-        return judge("the host's answer was lost", "");
+        return judge(Kind.FAILED, "the host's answer was lost", "");
     }
 
     private Optional<CimReference> ownJob() {
@@ -238,7 +240,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
                 case GONE -> {
                     Optional<CimReference> other = ownJob();
                     if (other.isEmpty()) {
-                        return judge("the host does not know the move any more", "");
+                        return judge(Kind.FAILED, "the host does not know the move any more", "");
                     }
                     job = other.get();
                 }
@@ -290,13 +292,20 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return judge(ErrorCodes.exception("VM '" + vm + "' could not be moved", errors));
     }
 
-    /** A reached limit and a disabled service raise the same event; only the setting tells them apart. */
+    /**
+     * A reached limit raises the same event as a disabled service, and as causes that have no code. Only the state of
+     * the service tells them apart, and only a limit that is seen to be reached is worth waiting for.
+     */
     private Runnable judge(HypervisorException failure) {
-        boolean isLimit = failure.remedy().equals(HypervProblem.BUSY_RETRY.remedy());
-        HypervisorException known = isLimit && !source.migration().isOn()
-                ? ErrorCodes.exception("VM '" + vm + "' could not be moved", HypervProblem.MIGRATION_DISABLED, "")
-                : failure;
-        return judge(text(known), known.remedy());
+        if (failure.kind() != Kind.NO_SLOT) {
+            return judge(failure.kind(), text(failure), failure.remedy());
+        }
+        MigrationService.State service = source.migration().state();
+        if (!service.isOn()) {
+            return judge(
+                    ErrorCodes.exception("VM '" + vm + "' could not be moved", HypervProblem.MIGRATION_DISABLED, ""));
+        }
+        return judge(service.isAtALimit() ? Kind.NO_SLOT : Kind.REFUSED, text(failure), failure.remedy());
     }
 
     static String text(HypervisorException failure) {

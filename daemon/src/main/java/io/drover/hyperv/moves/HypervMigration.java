@@ -172,6 +172,11 @@ public final class HypervMigration implements LiveMigration {
         return state.addresses();
     }
 
+    /** Reads the state of this host's migration service. */
+    MigrationService.State state() {
+        return service.state();
+    }
+
     /** Returns whether live migration is enabled here. */
     boolean isOn() {
         return service.isOn();

@@ -3,6 +3,7 @@ package io.drover.hyperv.moves;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.model.MoveProgress;
@@ -85,7 +86,7 @@ final class HypervSending extends HostMove {
     }
 
     @Override
-    Runnable judge(String reason, String remedy) {
+    Runnable judge(Kind kind, String reason, String remedy) {
         Optional<SystemFacts> here = settled();
         if (here.isEmpty()) {
             return unclear(reason + "; it is not here any more");
@@ -101,6 +102,9 @@ final class HypervSending extends HostMove {
         }
         if (isCancelled()) {
             return () -> listener.stayed(true, "cancelled");
+        }
+        if (kind == Kind.NO_SLOT) {
+            return () -> listener.foundNoSlot(reason, remedy);
         }
         String text = tooSlow().orElse(remedy.isEmpty() ? reason : reason + "; " + remedy);
         return () -> listener.stayed(false, text);

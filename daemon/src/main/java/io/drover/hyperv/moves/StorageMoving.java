@@ -4,6 +4,7 @@ import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.guests.Registration;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.MoveProgress;
 import io.drover.model.StoragePlan;
@@ -67,7 +68,7 @@ final class StorageMoving extends HostMove {
     }
 
     @Override
-    Runnable judge(String reason, String remedy) {
+    Runnable judge(Kind kind, String reason, String remedy) {
         boolean isGoingOn = !source.migration().jobs(before.guid()).isEmpty();
         Moved moved = isGoingOn ? Moved.SOME : areFilesMoved();
         if (moved == Moved.ALL) {
@@ -78,6 +79,9 @@ final class StorageMoving extends HostMove {
         }
         if (isCancelled()) {
             return () -> listener.stayed(true, "cancelled", "");
+        }
+        if (kind == Kind.NO_SLOT) {
+            return () -> listener.foundNoSlot(reason, remedy);
         }
         String text = tooSlow().orElse(reason);
         return () -> listener.stayed(false, text, remedy);

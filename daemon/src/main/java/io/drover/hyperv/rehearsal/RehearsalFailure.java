@@ -20,7 +20,6 @@ public final class RehearsalFailure extends RuntimeException {
             HypervProblem.AUTH_SPN,
             HypervProblem.ACCESS_DENIED,
             HypervProblem.HOST_POLICY,
-            HypervProblem.BUSY_RETRY,
             HypervProblem.KEY_MISSING,
             HypervProblem.SAVED_STATE,
             HypervProblem.INCOMPATIBLE_CPU,
@@ -67,7 +66,8 @@ public final class RehearsalFailure extends RuntimeException {
     static RehearsalFailure judged(HypervisorException failure) {
         boolean isAnswer = switch (failure.kind()) {
             case REFUSED, STORAGE_LOCKED, IMPORT_FAILED, FAILED -> true;
-            case UNREACHABLE, NO_SUCH_GUEST, STORAGE_UNREACHABLE, STORAGE_AWAY, OUT_OF_MEMORY, TIMEOUT -> false;
+            case UNREACHABLE, NO_SUCH_GUEST, STORAGE_UNREACHABLE, STORAGE_AWAY, OUT_OF_MEMORY, NO_SLOT, TIMEOUT ->
+                false;
         };
         boolean isOfCall = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(CimException.class::isInstance);

@@ -51,6 +51,11 @@ final class ScratchSending implements SendListener {
     }
 
     @Override
+    public void foundNoSlot(String reason, String remedy) {
+        failure.complete(Optional.of(reason + "; " + remedy));
+    }
+
+    @Override
     public void unclear(String reason) {
         failure.complete(Optional.of(reason));
     }

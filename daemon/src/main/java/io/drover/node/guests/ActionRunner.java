@@ -321,7 +321,7 @@ final class ActionRunner {
                 case IMPORT_FAILED -> FailureKind.IMPORT_FAILED;
                 case UNREACHABLE -> FailureKind.HOST_SILENT;
                 case OUT_OF_MEMORY -> FailureKind.NO_MEMORY;
-                case NO_SUCH_GUEST, REFUSED, TIMEOUT, FAILED -> FailureKind.OTHER;
+                case NO_SUCH_GUEST, REFUSED, NO_SLOT, TIMEOUT, FAILED -> FailureKind.OTHER;
             };
             return new NodeEvent.Failed(vm, id, kind, text, known.remedy());
         }

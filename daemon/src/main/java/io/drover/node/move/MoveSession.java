@@ -242,7 +242,10 @@ abstract class MoveSession {
     private MigrationEvent failed(GuestAct act, Throwable failure) {
         Throwable cause = Failures.cause(failure);
         if (cause instanceof HypervisorException known) {
-            return new MigrationEvent.ActFailed(act, textOf(known), known.remedy());
+            boolean isBeginning = act == GuestAct.SEND || act == GuestAct.RECEIVE;
+            return isBeginning && known.kind() == HypervisorException.Kind.NO_SLOT
+                    ? new MigrationEvent.NoSlot(textOf(known), known.remedy())
+                    : new MigrationEvent.ActFailed(act, textOf(known), known.remedy());
         } else if (cause instanceof Permit.GoneException) {
             return new MigrationEvent.ActFailed(
                     act,

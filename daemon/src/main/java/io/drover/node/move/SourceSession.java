@@ -166,6 +166,11 @@ final class SourceSession extends MoveSession {
         }
 
         @Override
+        public void foundNoSlot(String reason, String remedy) {
+            post(new MigrationEvent.NoSlot(reason, remedy));
+        }
+
+        @Override
         public void unclear(String reason) {
             post(new MigrationEvent.Unclear(reason));
         }

@@ -171,8 +171,12 @@ public final class StorageMoves {
 
         private void failed(Throwable failure) {
             Throwable cause = Failures.cause(failure);
-            String remedy = cause instanceof HypervisorException known ? known.remedy() : "";
-            ended(this, Outcome.FAILED, MoveSession.textOf(cause), remedy);
+            if (cause instanceof HypervisorException known) {
+                boolean isFull = known.kind() == HypervisorException.Kind.NO_SLOT;
+                ended(this, isFull ? Outcome.NO_SLOT : Outcome.FAILED, MoveSession.textOf(known), known.remedy());
+            } else {
+                ended(this, Outcome.FAILED, MoveSession.textOf(cause), "");
+            }
         }
 
         private void cancelIfAsked() {
@@ -198,6 +202,11 @@ public final class StorageMoves {
         public void stayed(boolean cancelled, String reason, String remedy) {
             Outcome outcome = cancelled ? Outcome.CANCELLED : Outcome.FAILED;
             ports.loop().execute(() -> ended(this, outcome, reason, remedy));
+        }
+
+        @Override
+        public void foundNoSlot(String reason, String remedy) {
+            ports.loop().execute(() -> ended(this, Outcome.NO_SLOT, reason, remedy));
         }
 
         @Override

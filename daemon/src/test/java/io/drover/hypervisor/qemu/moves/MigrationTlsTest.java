@@ -143,6 +143,11 @@ class MigrationTlsTest {
             }
 
             @Override
+            public void foundNoSlot(String reason, String remedy) {
+                hasDeparted.completeExceptionally(new AssertionError(reason));
+            }
+
+            @Override
             public void unclear(String reason) {
                 hasDeparted.completeExceptionally(new AssertionError(reason));
             }
