@@ -115,6 +115,12 @@ final class HistoryGenerator {
             Act server = new Act.FileServer(Duration.ofSeconds(handles.between(10, 120)));
             moments.add(new Scenario.Moment(Duration.ofSeconds(1), List.of(server), 0));
         }
+        Dice slots = dice.of("slots");
+        for (long left = plan.hasRegistrations() && slots.chance(0.25) ? slots.between(1, 4) : 0; left > 0; left--) {
+            long at = slots.between(5 * SECOND, end);
+            NodeId node = nodes.get(slots.below(nodes.size()));
+            moments.add(Chance.at(at, new Act.OtherMoves(node, Duration.ofNanos(slots.between(0, end - at)))));
+        }
         if (profile == Profile.WITNESS && dice.of("alone").chance(0.4)) {
             moments = afterLongAbsence(moments);
             end += LONG_ABSENCE.toNanos();

@@ -175,6 +175,9 @@ public sealed interface Act {
     /** Somebody starts a VM that is not in the cluster. */
     record Bystander(NodeId node) implements Act {}
 
+    /** Migrations that are not Drover's take all of a host's slots for a while. */
+    record OtherMoves(NodeId node, Duration length) implements Act {}
+
     /** A host shuts down cleanly and stays off. */
     record Shutdown(NodeId node) implements Act {}
 

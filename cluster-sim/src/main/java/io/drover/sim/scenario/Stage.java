@@ -210,6 +210,11 @@ public final class Stage {
             }
         } else if (act instanceof Act.Bystander bystander) {
             world.outsider().bystanders().add(bystander.node());
+        } else if (act instanceof Act.OtherMoves moves) {
+            machine(moves.node())
+                    .hypervisor()
+                    .transfers()
+                    .takeSlots(moves.length().toNanos());
         } else if (act instanceof Act.GuestCrash crash) {
             world.machines().forEach(machine -> machine.hypervisor().crash(crash.vm()));
         } else if (act instanceof Act.GuestHang hang) {

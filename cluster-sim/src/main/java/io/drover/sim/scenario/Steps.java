@@ -150,6 +150,7 @@ final class Steps {
         add("rename", Act.Rename.class, vm);
         add("nameAlike", Act.NameAlike.class, vm);
         add("bystander", Act.Bystander.class, node);
+        add("otherMoves", Act.OtherMoves.class, node, time("for"));
         add("passThrough", Act.PassThrough.class, vm, Field.required("attached", ValueKind.TRUTH));
     }
 

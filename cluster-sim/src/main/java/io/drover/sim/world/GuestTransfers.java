@@ -23,6 +23,7 @@ public final class GuestTransfers {
 
     private final SimHypervisor host;
     private final HypervisorCalls calls;
+    private long slotsTakenUntil;
 
     GuestTransfers(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
@@ -119,6 +120,18 @@ public final class GuestTransfers {
         }
     }
 
+    /** Lets migrations that are not Drover's take all of this host's slots, for so many nanoseconds. */
+    public void takeSlots(long length) {
+        slotsTakenUntil = Math.max(slotsTakenUntil, host.kernel.now() + length);
+    }
+
+    /** Returns why this host cannot take part in another migration now. */
+    Optional<String> noSlot() {
+        return host.kernel.now() < slotsTakenUntil
+                ? Optional.of(host.self + " has reached its limit of simultaneous migrations")
+                : Optional.empty();
+    }
+
     /** Prepares to receive a guest. */
     public void receive(Program caller, VmSpec vm, Done done) {
         calls.call(caller, host.dice.between(50 * MILLI, 200 * MILLI), done, () -> {
@@ -139,6 +152,10 @@ public final class GuestTransfers {
             }
             if (host.memoryFree() < vm.memory()) {
                 return SimHypervisor.failure(Kind.OUT_OF_MEMORY, "no room for VM '" + vm.id() + "' on " + host.self);
+            }
+            Optional<String> full = noSlot();
+            if (full.isPresent()) {
+                return SimHypervisor.failure(Kind.NO_SLOT, full.get());
             }
             Guest guest = new Guest(vm, GuestState.INCOMING);
             host.guests.put(vm.id(), guest);

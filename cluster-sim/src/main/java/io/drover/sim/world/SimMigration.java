@@ -60,6 +60,12 @@ final class SimMigration {
     }
 
     void begin() {
+        Optional<String> full = source.transfers().noSlot();
+        if (full.isPresent()) {
+            end(guest.state, "stays");
+            tell(() -> listener.foundNoSlot(full.get(), ""));
+            return;
+        }
         isFailing = source.world.faults().isDue(guest.spec.id(), GuestFaults.Act.MIGRATE, source.machine.id());
         shared = source.world
                 .links()
