@@ -98,7 +98,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
         LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
         SendRecord told = new SendRecord();
         LiveMigration.Outgoing outgoing = host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-        awaitThat("progress", () -> told.steps().size() >= 2);
+        awaitCopying(told);
         assertThat(told.steps().get(0).percent()).isLessThan(50);
         assertThat(host(A).guests().get(0).isSending()).isTrue();
         outgoing.cancel();
@@ -128,7 +128,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
         LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
         SendRecord told = new SendRecord();
         host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-        awaitThat("progress", () -> !told.steps().isEmpty());
+        awaitCopying(told);
         kill(B, VM);
         assertThat(outcome(told).kind()).isEqualTo("stayed");
         assertStillRunning(A);
@@ -195,7 +195,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
         LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
         SendRecord told = new SendRecord();
         host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-        awaitThat("progress", () -> !told.steps().isEmpty());
+        awaitCopying(told);
         restartAgent(A);
         assertThat(state(A)).contains(GuestState.RUNNING);
         host(A).migration().abandonSending(VM);
@@ -222,7 +222,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
         LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
         SendRecord told = new SendRecord();
         host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-        awaitThat("progress", () -> !told.steps().isEmpty());
+        awaitCopying(told);
         host(A).control(VM, GuestControl.PAUSE);
         assertThat(state(A)).contains(GuestState.PAUSED);
         long held = counter(A, VM);
@@ -241,7 +241,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
         LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
         SendRecord told = new SendRecord();
         LiveMigration.Outgoing outgoing = host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-        awaitThat("progress", () -> !told.steps().isEmpty());
+        awaitCopying(told);
         host(A).control(VM, GuestControl.PAUSE);
         long held = counter(A, VM);
         outgoing.cancel();
@@ -259,7 +259,7 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
             LiveMigration.Incoming incoming = host(B).migration().receive(vm(VM));
             SendRecord told = new SendRecord();
             host(A).migration().send(VM, incoming.endpoint(), at(SLOW), told);
-            awaitThat("progress", () -> !told.steps().isEmpty());
+            awaitCopying(told);
             if (isTurnedOff) {
                 host(A).stop(VM, Duration.ZERO);
             } else {
@@ -317,5 +317,10 @@ public abstract class HypervisorContract extends MigrationRefusalContract {
 
     private static void assertRefusedAtAll(ThrowingRunnable act) {
         assertThat(catchThrowableOfType(HypervisorException.class, act::run)).isNotNull();
+    }
+
+    /** The first report may come before the hypervisor has been asked. */
+    private void awaitCopying(SendRecord told) {
+        awaitThat("progress", () -> told.steps().size() >= 2);
     }
 }

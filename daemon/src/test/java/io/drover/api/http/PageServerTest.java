@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.api.http.Pages.Condition;
+import io.drover.coordination.ensemble.TestPorts;
 import io.drover.model.ErrorKind;
 import io.drover.model.RequestException;
 import io.drover.tls.AccessRole;
@@ -279,11 +280,11 @@ class PageServerTest {
 
     @Test
     void portIsFreeAgainAfterTheEnd() {
-        int port = server.port();
-        server.close();
+        int port = TestPorts.of(1)[0];
+        InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
+        PageServer.start(address, Optional.empty(), pages).close();
 
-        try (PageServer next = PageServer.start(
-                new InetSocketAddress(InetAddress.getLoopbackAddress(), port), Optional.empty(), pages)) {
+        try (PageServer next = PageServer.start(address, Optional.empty(), pages)) {
             assertThat(next.port()).isEqualTo(port);
         }
     }
