@@ -124,15 +124,18 @@ class ChangingHostsLabTest {
     }
 
     private void force() {
-        String[] command = {"quorum", "force", "--reason", "pulled the plug", "--timeout", "2m"};
+        // ZooKeeper serves for a moment after the crash. A dry run that begins then waits for a coordinator.
         await().atMost(Lab.LIMIT)
-                .until(() -> run(with(command, "--dry-run")).out().contains("ZooKeeper go on without"));
-        assertThat(run(command).all()).contains("exit code 2", "needs confirmation");
-        admin(with(command, "--yes"));
+                .untilAsserted(() -> assertThat(
+                                run(forcing("--dry-run", "--timeout=10s")).all())
+                        .contains("exit code 0", "ZooKeeper go on without"));
+        assertThat(run(forcing()).all()).contains("exit code 2", "needs confirmation");
+        admin(forcing("--yes", "--timeout=2m"));
     }
 
-    private static String[] with(String[] command, String option) {
-        return Stream.concat(Stream.of(command), Stream.of(option)).toArray(String[]::new);
+    private static String[] forcing(String... options) {
+        return Stream.concat(Stream.of("quorum", "force", "--reason", "pulled the plug"), Stream.of(options))
+                .toArray(String[]::new);
     }
 
     @Test
