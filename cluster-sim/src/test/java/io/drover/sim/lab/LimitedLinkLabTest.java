@@ -48,28 +48,35 @@ class LimitedLinkLabTest {
                         Lab.guest(vm, filled + 16), "node1", DesiredState.DESIRED_STATE_RUNNING, (long) filled << 20);
             }
             lab.awaitAllWell(nodes);
+            // The bound holds only for filled memory, and a guest fills its memory before its first tick.
+            for (String vm : vms) {
+                Waits.until(
+                        vm + " ticks",
+                        Lab.LIMIT,
+                        () -> !lab.truth(vm).said().ticks().isEmpty());
+            }
             lab.limit("node1", LINK);
 
+            // The first command in this process loads its classes, which says nothing about the use of the link.
+            drain(lab, "--dry-run");
+
             long begun = System.nanoTime();
-            Command.Result drain = Command.run(
-                    root,
-                    Map.of(),
-                    List.of(
-                            "node",
-                            "drain",
-                            "node1",
-                            "--wait",
-                            "--yes",
-                            "--agents",
-                            lab.node("node2").address()));
+            drain(lab, "--wait", "--yes");
             double seconds = Waits.millisSince(begun) / 1e3;
 
-            assertThat(drain.code()).as(drain.all()).isZero();
             double bound =
                     FILLED_MIB.stream().mapToLong(filled -> (long) filled << 20).sum() / (LINK * PAYLOAD);
             System.out.printf(Locale.ROOT, "drained in %.2f s, %.3f times the bound%n", seconds, seconds / bound);
 
             assertThat(seconds / bound).isBetween(1.0, 1.10);
         }
+    }
+
+    private void drain(LabCluster lab, String... options) {
+        List<String> arguments = new ArrayList<>(
+                List.of("node", "drain", "node1", "--agents", lab.node("node2").address()));
+        arguments.addAll(List.of(options));
+        Command.Result result = Command.run(root, Map.of(), arguments);
+        assertThat(result.code()).as(result.all()).isZero();
     }
 }
