@@ -10,6 +10,7 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
@@ -36,10 +37,12 @@ class SharedFilesTest {
     }
 
     @Test
-    void whatIsRefusedForGoodFailsWithTheRefusal() {
+    void whatIsRefusedForGoodFailsWithTheRefusalAfterASecond() {
+        long begun = System.nanoTime();
+
         assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE)))
                 .isInstanceOf(AccessDeniedException.class);
-        assertThat(tries).hasValueGreaterThan(3);
+        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
