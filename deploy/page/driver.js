@@ -10,7 +10,13 @@ import { launch, program } from "./browser.js";
 
 const LIMIT_MILLIS = 90_000;
 
+/** Screens, as width and height in pixels. */
+export const PHONE = { width: 390, height: 844 };
+export const LAPTOP = { width: 1280, height: 720 };
+const WALL = { width: 1920, height: 1080 };
+
 export const home = mkdtempSync(join(tmpdir(), "drover-page-"));
+export const CLUSTER = join(home, "cluster");
 // Java ignores HOME. Without a home of its own, the test would end the local cluster of whoever runs it.
 const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, DROVER_AGENTS: undefined, DROVER_CREDENTIALS: undefined };
 
@@ -28,21 +34,38 @@ export const drover = (...args) =>
     ),
   );
 
-/** Restarts a node's agent with update commands that have nothing to do. */
-export async function allowUpdates(directory, node) {
-  const config = join(directory, node + ".yaml");
+/** Starts three hosts with short leases, and returns the addresses of their pages. */
+export async function startCluster(...options) {
+  const { pages } = await drover("local", "up", "--nodes=3", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
+  await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
+  return pages;
+}
+
+const configOf = (node) => join(CLUSTER, node + ".yaml");
+
+/** Ends an agent that `startCluster` has started. */
+export async function endAgent(node, signal) {
   const { pid } = (await drover("local", "status")).find((agent) => agent.node === node);
-  appendFileSync(config, "\nmaintenance: {update: [echo, nothing to install], reboot: [echo]}\n");
-  process.kill(pid, "SIGTERM");
+  process.kill(pid, signal);
   await eventually(() => assert.throws(() => process.kill(pid, 0)));
-  ownAgents.push(spawn(program("drover"), ["agent", "--config", config], { env: environment, stdio: "ignore" }));
+}
+
+export function startAgent(node) {
+  ownAgents.push(spawn(program("drover"), ["agent", "--config", configOf(node)], { env: environment, stdio: "ignore" }));
+}
+
+/** Restarts a node's agent with update commands that have nothing to do. */
+export async function allowUpdates(node) {
+  appendFileSync(configOf(node), "\nmaintenance: {update: [echo, nothing to install], reboot: [echo]}\n");
+  await endAgent(node, "SIGTERM");
+  startAgent(node);
   await eventually(() => drover("maintenance", "start", "--nodes", node, "--dry-run"));
 }
 
 export async function openTab() {
   browser = await launch();
   // This browser knows no authority of a test. EntranceTest checks the page's certificate.
-  page = await (await browser.newContext({ viewport: { width: 1280, height: 720 }, ignoreHTTPSErrors: true })).newPage();
+  page = await (await browser.newContext({ viewport: LAPTOP, ignoreHTTPSErrors: true })).newPage();
   page.setDefaultTimeout(LIMIT_MILLIS);
   page.on("pageerror", (error) => complaints.push(error.message));
   page.on("console", (message) => /Content Security|Trusted/.test(message.text()) && complaints.push(message.text()));
@@ -81,29 +104,32 @@ export async function saved(name) {
   return readFileSync(await download.path(), "utf8");
 }
 
-/** Returns what the page or one of its tables hides at its side, once it is laid out. */
+/** Returns where the page, a table or a cell is too narrow for what it holds, once it is laid out. */
 async function tooWide() {
   await new Promise((drawn) => requestAnimationFrame(() => requestAnimationFrame(drawn)));
-  const wide = [document.documentElement, ...document.querySelectorAll(".table")].filter((each) => each.scrollWidth > each.clientWidth);
-  return wide.map((each) => `${each.ariaLabel ?? "the page"} needs ${each.scrollWidth} px of ${each.clientWidth}`);
+  const wide = [document.documentElement, ...document.querySelectorAll(".table, td")].filter((each) => each.scrollWidth > each.clientWidth);
+  return wide.map((each) => `${each.ariaLabel ?? each.dataset.label ?? "the page"} needs ${each.scrollWidth} px of ${each.clientWidth}`);
 }
 
-/** Checks what is on the screen for accessibility and for sideways scrolling, and adds to the complaints. */
-export async function inspect(name) {
-  await page.evaluate(axe.source);
-  for (const [width, height, colorScheme] of [
-    [390, 844, "dark"],
-    [1920, 1080, "dark"],
-    [1280, 720, "light"],
-  ]) {
-    await page.setViewportSize({ width, height });
-    await page.emulateMedia({ colorScheme });
-    const found = await page.evaluate(tooWide);
-    if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, `${name}-${width}.png`), fullPage: width < 1000 });
-    if (width < 1920) {
-      const { violations } = await page.evaluate(() => window.axe.run());
-      found.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
-    }
-    complaints.push(...found.map((text) => `${name} at ${width} px: ${text}`));
+/** Shows the page on a screen, in "light" or "dark", and returns what is inaccessible or needs sideways scrolling. */
+export async function flawsOn(screen, colorScheme, name) {
+  await page.setViewportSize(screen);
+  await page.emulateMedia({ colorScheme });
+  const flaws = await page.evaluate(tooWide);
+  if (process.env.PICTURES) {
+    await page.screenshot({ path: join(process.env.PICTURES, `${name}-${screen.width}-${colorScheme}.png`), fullPage: screen === PHONE });
   }
+  if (screen !== WALL) {
+    if (!(await page.evaluate(() => "axe" in window))) await page.evaluate(axe.source);
+    const { violations } = await page.evaluate(() => window.axe.run());
+    flaws.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
+  }
+  return flaws.map((text) => `${name} at ${screen.width} px, ${colorScheme}: ${text}`);
+}
+
+/** Adds the flaws of the present view to the complaints. */
+export async function inspect(name) {
+  complaints.push(...(await flawsOn(PHONE, "dark", name)));
+  complaints.push(...(await flawsOn(WALL, "dark", name)));
+  complaints.push(...(await flawsOn(LAPTOP, "light", name)));
 }

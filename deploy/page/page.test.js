@@ -10,6 +10,7 @@ import {
   complaints,
   confirm,
   drover,
+  endAgent,
   eventually,
   field,
   home,
@@ -19,9 +20,9 @@ import {
   page,
   saved,
   shows,
+  startCluster,
 } from "./driver.js";
 
-const CLUSTER = join(home, "cluster");
 const MARKUP = '<img src=x onerror="alert(1)">';
 
 async function assertShowsStatus() {
@@ -43,21 +44,7 @@ async function assertShowsStatus() {
 }
 
 before(async () => {
-  const { pages } = await drover(
-    "local",
-    "up",
-    "--nodes",
-    "3",
-    "--vms",
-    "6",
-    "--directory",
-    CLUSTER,
-    "--base-port",
-    "0",
-    "--start-timeout",
-    "4m",
-  );
-  await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
+  const pages = await startCluster("--vms=6");
   await openTab();
   await page.goto(pages[2]);
 });
@@ -89,7 +76,7 @@ test("a drain is planned, confirmed by keyboard and watched to its end", async (
   await page.getByLabel("Reason").press("Enter");
 
   await shows(".vm.arriving", "from node1");
-  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, "moving-1280.png") });
+  if (process.env.PICTURES) await page.screenshot({ path: join(process.env.PICTURES, "moving-1280-light.png") });
   await shows(".operation", /Drain node1\s+completed\s+2 of 2 done/);
   await shows("[data-node=node1]", "new firmware");
   await eventually(assertShowsStatus);
@@ -283,7 +270,7 @@ test("a night is begun on the page, and goes on without it", async () => {
   await button("Start a maintenance run").click();
   await shows("dialog .refusal", "no update command is configured on node2");
   await page.keyboard.press("Escape");
-  await allowUpdates(CLUSTER, "node2");
+  await allowUpdates("node2");
   await button("Start a maintenance run").click();
   await field("Add to Hosts, in this order").selectOption("node2");
   await shows("dialog .preview", "updates node2");
@@ -308,8 +295,7 @@ test("it goes on with another agent when its own dies", async () => {
   await field("Bring its VMs back").selectOption("Now");
   await confirm("Resume");
   await shows(".operation", /Resume node1\s+completed/);
-  const agents = await drover("local", "status");
-  process.kill(agents.find((agent) => agent.node === "node3").pid, "SIGKILL");
+  await endAgent("node3", "SIGKILL");
 
   await shows(".contact", /Live from node[12]/);
   await shows("#problems b", "node3 is");
