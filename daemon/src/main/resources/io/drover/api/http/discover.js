@@ -1,6 +1,6 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import { badge, byName, counted, filter, pager, size, table, total, vmLink, whenLoaded, words } from "./format.js";
+import { badge, byName, counted, filter, pager, size, table, tellingOnce, total, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
@@ -10,6 +10,8 @@ const ROWS = 50;
 /** Each query makes every host read all its VMs. */
 const RELOAD_MILLIS = 30_000;
 
+const BEST_CARES = { Protected: "protected", Moved: "only moved", Watched: "only watched" };
+
 const MANAGERS = { Host: "its host", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "replication" };
 
 const chosen = choice(
@@ -18,7 +20,10 @@ const chosen = choice(
 );
 
 /** A VM may have one name on its host, and another in the cluster. */
-const otherNames = (vm) => [vm.nameOnHost, vm.nameInCluster].filter((name) => name !== vm.name);
+const otherNames = (vm) =>
+  Object.entries({ "on its host": vm.nameOnHost, "in the cluster": vm.nameInCluster })
+    .filter(([, name]) => name && name !== vm.name)
+    .map(([where, name]) => html`<small class="lines">${where}: ${name}</small>`);
 
 const canBeAdded = (vm) => actions.may("administrator") && !vm.clustered && vm.bestCare;
 
@@ -33,26 +38,27 @@ const parts = (vm) => [
   ...vm.devices,
 ];
 
-const row = (vm) => [
-  html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>${lines(otherNames(vm))}`,
+const row = (vm, tell) => [
+  html`<span class="named">${canBeAdded(vm) ? chosen.box(vm) : nothing}${vm.clustered ? vmLink(vm.name) : vm.name}</span>${otherNames(vm)}`,
   vm.node,
   badge(vm.state),
   html`<details><summary>${size(vm.memory)}, ${counted(vm.cpus, "processor")}</summary>${lines(parts(vm))}</details>`,
   MANAGERS[vm.manager],
-  [words(vm.bestCare ?? "None"), vm.obstacle].filter(Boolean).join(": "),
+  html`<div>${BEST_CARES[vm.bestCare] ?? "left alone"} <small class="lines">${tell(vm.name, vm.obstacle)}</small></div>`,
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
 function list({ vms, silentNodes }, place) {
   const wanted = (place.filter ?? "").toLowerCase().split(/[\s*]+/);
   const matching = vms.filter((vm) => {
-    const names = [vm.name, ...otherNames(vm), vm.node, vm.guestName];
+    const names = [vm.name, vm.nameOnHost, vm.nameInCluster, vm.node, vm.guestName];
     const text = [...names, ...vm.addresses, MANAGERS[vm.manager], vm.obstacle].join(" ").toLowerCase();
     return wanted.every((word) => text.includes(word));
   });
   matching.sort((one, other) => one.clustered - other.clustered || byName(one.name, other.name));
   const pages = Math.ceil(matching.length / ROWS);
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
+  const tell = tellingOnce();
   return html`
     <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> ${filter("Filter VMs", place)}</div>
     ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} are missing: ${value}.</p>`)}
@@ -60,8 +66,8 @@ function list({ vms, silentNodes }, place) {
       ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
       ${table(
         "VMs on the hosts",
-        ["VM", "Host", "State", "Size and parts", "Managed by", "Best care", "Action"],
-        matching.slice(page * ROWS, (page + 1) * ROWS).map(row),
+        ["VM", "Host", "State", "Size", "Managed by", "Can be", "Action"],
+        matching.slice(page * ROWS, (page + 1) * ROWS).map((vm) => row(vm, tell)),
       )}
     </div>
     ${pager({ page, pages }, place)}`;

@@ -5,10 +5,11 @@ import { redraw } from "./live.js";
 
 const SEEN = "drover.seenFailover";
 
+/** A host's VMs that are not protected are no part of its failover. */
 const outcome = ({ vms, down }) =>
   down
-    ? `${down} of its ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} not back yet`
-    : `its ${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} back`;
+    ? `${down} of ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} not back yet`
+    : `${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} back`;
 
 export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>What happened</a>`;
 

@@ -44,8 +44,31 @@ export function duration(seconds) {
 export const byName = new Intl.Collator(undefined, { numeric: true }).compare;
 
 /** Names the first of `count` things. */
-export const some = (names, count = names.length, most = 3) =>
-  names.slice(0, most).join(", ") + (count > most ? ` and ${(count - most).toLocaleString("en")} more` : "");
+export function some(names, count = names.length, most = 3) {
+  const named = names.slice(0, most);
+  return named.join(", ") + (count > named.length ? ` and ${(count - named.length).toLocaleString("en")} more` : "");
+}
+
+/**
+ * Returns a function that draws a VM's note, and folds it away if it has been told: for another VM, or at the end of
+ * one of the sentences at the top of the page.
+ */
+export function tellingOnce(atTheTop = []) {
+  const told = atTheTop.map((text) => ({ text, vm: undefined }));
+  return (vm, note) => {
+    if (!note) return nothing;
+    const earlier = told.find(({ text }) => text === note || text.endsWith(" " + note));
+    if (!earlier) {
+      told.push({ text: note, vm });
+      return plain(note);
+    }
+    const where = earlier.vm === undefined ? "as at the top" : earlier.vm === vm ? "as above" : "as for " + earlier.vm;
+    return html`<details class="again"><summary>${where}</summary>${plain(note)}</details>`;
+  };
+}
+
+/** A VM that is off although it should run is waiting for something. */
+export const stateOf = (vm) => (vm.state === "Off" && vm.desired === "Running" ? "WaitsToStart" : vm.state);
 
 const CLOCK = new Intl.DateTimeFormat(undefined, {
   month: "short",

@@ -1,17 +1,18 @@
 // One host: its load, its VMs, its checks and storage, what would keep VMs on it, and its events.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, duration, facts, pager, plain, section, size, table, time, vmLink, whenLoaded, words } from "./format.js";
+import { address, badge, duration, facts, pager, section, size, table, tellingOnce, time, vmLink, whenLoaded, words } from "./format.js";
 import { load } from "./live.js";
 import { graphs } from "./graph.js";
 import { hostButtons, roles, states } from "./hosts.js";
+import { reasons } from "./overview.js";
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
 import * as actions from "./actions.js";
 
 const EVENTS_LISTED = 15;
 
-function staying({ drain }) {
-  const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), plain(why)]);
+function staying({ drain }, tell) {
+  const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), tell(vm, why)]);
   return rows.length ? section("staying", "What a drain would leave here", nothing, table("Obstacles", ["VM", "Why"], rows)) : nothing;
 }
 
@@ -54,6 +55,7 @@ export function host(snapshot, place) {
   const [node] = snapshot.status.nodes;
   if (!node) return html`<p class="card">There is no host ${place.name}.</p>`;
   const events = load("ListEvents", { node: node.name, limit: 500 }, { reloadMillis: 5000 });
+  const tell = tellingOnce(reasons(snapshot));
   return html`
     <div class="title">
       <h2>${node.name}</h2> ${states(node).map((each) => badge(...each))}
@@ -61,8 +63,8 @@ export function host(snapshot, place) {
     </div>
     <div class="columns">
       <div class="side">
-        ${staying(node)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
-        ${snapshot.matching ? section("guests", "VMs", nothing, [vmTable(snapshot, place, "node"), pager(snapshot, place)]) : nothing}
+        ${staying(node, tell)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
+        ${snapshot.matching ? section("guests", "VMs", nothing, [vmTable(snapshot, place, tell, "node"), pager(snapshot, place)]) : nothing}
         ${checks(node)} ${storage(node)}
         ${section(
           "history",

@@ -1,11 +1,11 @@
 // Hosts as cards with their VMs in them, beside the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, hostLink, mood, pager, size, table, words } from "./format.js";
+import { address, badge, counted, filter, hostLink, mood, pager, size, stateOf, table, words } from "./format.js";
 import { recent } from "./operations.js";
 import * as actions from "./actions.js";
 
 function chip(vm, isArriving) {
-  const state = vm.state === "Off" && vm.desired === "Running" ? "WaitsToStart" : vm.state;
+  const state = stateOf(vm);
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
@@ -119,8 +119,8 @@ export function hosts(snapshot, place) {
   const latest = recent(snapshot).slice(0, 4);
   return html`
     <div class="columns">
-      <section aria-labelledby="hosts">
-        <div class="title"><h2 id="hosts">${counted(snapshot.matching, "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
+      <section aria-labelledby="all-hosts">
+        <div class="title"><h2 id="all-hosts">${counted(snapshot.matching, "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
         <div class="cards">
           ${nodes.map((node) => card(snapshot, node))}
           ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>Not running</h3>${guests(snapshot, "")}</article>` : nothing}

@@ -51,19 +51,29 @@ function reason({ kind, subject, why }, { operations }) {
   return left ? `${left.vm} stays: ${left.message}` : why;
 }
 
+/** Returns the reasons that the top of the page gives, so that a view need not repeat them. */
+export const reasons = ({ causes, status }) => causes.map((cause) => reason(cause, status)).filter(Boolean);
+
+/** Warns if a cause's host has taken the last spare vote with it. */
+const lastVote = ({ subject }, { quorum }) =>
+  quorum?.spare === 0 && quorum.voters.some(({ node, alive }) => node === subject && !alive)
+    ? " The loss of one more voter would stop the cluster."
+    : "";
+
 function line(cause, snapshot) {
   const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
   const why = reason(cause, snapshot.status);
   const failover = openFailover(snapshot, cause);
   const buttons = BY_REMEDY[remedy] ?? BY_KIND[kind];
-  const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, vmCount)}. ` : "";
+  // A cause leaves a VM out while a host tries to start it, but the failover counts it until it runs.
+  const affected = vmCount && vms[0] !== subject ? `Affects ${some(vms, Math.max(vmCount, failover?.down ?? 0))}. ` : "";
   return html`
     <li>
       <details>
         <summary>
           <span>${badge(isCritical ? "critical" : "warning", isCritical ? "bad" : "warn")} <b>${title}</b></span>
           ${why ? html`<span class="advice">${plain(why)}.</span>` : nothing}
-          <span class="advice">${affected}${nextStep(cause, buttons)}</span>
+          <span class="advice">${affected}${nextStep(cause, buttons)}${lastVote(cause, snapshot.status)}</span>
         </summary>
         ${details.map((text) => html`<p>${withCommand(sentence(plain(text)))}</p>`)}
         ${count > details.length ? html`<p>And ${count - details.length} more.</p>` : nothing}
@@ -84,9 +94,10 @@ function verdict({ status, nodes, problems, guarded, unguarded, causes }) {
 
 function figures({ status, nodes, vms, outside, openNodes }) {
   const part = (count, all, noun) => (count === all ? "" : `${count.toLocaleString("en")} of `) + counted(all, noun);
+  const running = total(vms) ? part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM") + " running" : "no VM added";
   return html`
     <p class="muted" id="figures">
-      ${part(nodes.Up ?? 0, total(nodes), "host")} in service · ${part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM")} running
+      ${part(nodes.Up ?? 0, total(nodes), "host")} in service · ${running}
       ${outside ? html`· <a href="#discover">${outside.toLocaleString("en")} outside the cluster</a>` : nothing}
       · ${status.coordinator} coordinates ${openNodes ? "· open to whoever reaches it" : nothing}
     </p>`;

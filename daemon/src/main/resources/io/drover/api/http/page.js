@@ -18,6 +18,7 @@ import { capacity } from "./capacity.js";
 import { settings } from "./settings.js";
 import { banner } from "./failover.js";
 
+/** No element may have one of these names as its id, or the browser would scroll there, past the problems. */
 const VIEWS = { hosts, host, vms, vm, discover, operations, placement, capacity, availability, timeline, incident, settings };
 const TABS = {
   hosts: "Hosts",

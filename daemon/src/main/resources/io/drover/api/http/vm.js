@@ -1,6 +1,6 @@
 // One VM: its load, why it is where it is, what binds it, its outages and its events.
 import { html, nothing } from "./lit-html.js";
-import { badge, duration, facts, hostLink, plain, section, sentence, size, table, time, whenLoaded, words } from "./format.js";
+import { badge, duration, facts, hostLink, plain, section, sentence, size, stateOf, table, time, whenLoaded, words } from "./format.js";
 import { load } from "./live.js";
 import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
@@ -66,7 +66,7 @@ export const vm = (snapshot, { name = "" }) =>
     const { vm } = explained;
     const events = load("ListEvents", { vm: vm.name, limit: 500 });
     return html`
-      <div class="title"><h2>${vm.name}</h2> ${badge(vm.state)} <div class="buttons">${buttons(explained)}</div></div>
+      <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${buttons(explained)}</div></div>
       <div class="columns">
         <div class="side">
           ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}

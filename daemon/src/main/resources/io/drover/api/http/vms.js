@@ -1,15 +1,16 @@
 // The table of all VMs.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, hostLink, pager, plain, size, table, vmLink, words } from "./format.js";
+import { address, badge, counted, filter, hostLink, pager, size, stateOf, table, tellingOnce, vmLink, words } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
+import { reasons } from "./overview.js";
 import * as actions from "./actions.js";
 
 const chosen = choice((vm) => vm.name);
 
 const COLUMNS = {
   name: ["VM", (vm) => html`<span class="named">${actions.may("operator") ? chosen.box(vm) : nothing}${vmLink(vm.name)}</span>`],
-  state: ["State", (vm) => badge(vm.state)],
+  state: ["State", (vm) => badge(stateOf(vm))],
   node: ["Host", (vm) => hostLink(vm.node)],
   memory: ["Memory", (vm) => size(vm.memory)],
   cpus: ["Processors", (vm) => vm.cpus],
@@ -26,7 +27,7 @@ function head(column, place) {
   };
 }
 
-const note = (vm) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : plain(vm.message || vm.failover?.why));
+const note = (vm, tell) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : tell(vm.name, vm.message || vm.failover?.why));
 
 const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : badge("no", "warn"));
 
@@ -40,15 +41,15 @@ const buttons = (hosts) => (vms) => [
   actions.removeVms(vms),
 ];
 
-/** Draws a snapshot's VMs, without the column that is named. */
-export function vmTable({ status, targets }, place, without) {
+/** Draws a snapshot's VMs, with their notes as `tell` draws them, and without the column that is named. */
+export function vmTable({ status, targets }, place, tell, without) {
   const columns = Object.keys(COLUMNS).filter((column) => column !== without);
   return [
     actions.may("operator") ? chosen.bar(status.vms, buttons(targets)) : nothing,
     table(
       "List of VMs",
       [...columns.map((column) => head(column, place)), "Fails over", "Note"],
-      status.vms.map((vm) => [...columns.map((column) => COLUMNS[column][1](vm)), failover(vm), note(vm)]),
+      status.vms.map((vm) => [...columns.map((column) => COLUMNS[column][1](vm)), failover(vm), note(vm, tell)]),
     ),
   ];
 }
@@ -58,5 +59,5 @@ export const vms = (snapshot, place) => html`
     <h2>${counted(snapshot.matching, "VM")}</h2>
     <div class="buttons">${filter("Filter VMs", place)} ${actions.may("administrator") ? html`<a href="#discover">Add VMs</a>` : nothing}</div>
   </div>
-  <div class="card">${vmTable(snapshot, place)}</div>
+  <div class="card">${vmTable(snapshot, place, tellingOnce(reasons(snapshot)))}</div>
   ${pager(snapshot, place)}`;
