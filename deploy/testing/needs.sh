@@ -105,6 +105,10 @@ needs_of() { # PART
             needs_node
             needs chromium chromium
             ;;
+        situations)
+            needs_node
+            needs chromium chromium
+            ;;
         login)
             needs_root login
             needs_node

@@ -11,7 +11,7 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what --all runs after the usual tests, one part a line.
 further_parts() {
-    printf '%s\n' search regressions defects mistakes seeds crashes extended page login scripts wine \
+    printf '%s\n' search regressions defects mistakes seeds crashes extended page situations login scripts wine \
         quickstart quickstart-busy quickstart-hyperv endurance packages reproducible
     releases | awk '{ print "upgrade-" $2 }'
     local clusters alone='@Tag\("slow"\)|@Isolated'
@@ -173,6 +173,7 @@ run_part() { # PART
         crashes) run_classes TakeoverCrashesTest ;;
         extended) test_unchecked -Dtest.tags=extended ;;
         page) build && deploy/check-page ;;
+        situations) build && deploy/check-page --situations ;;
         login) build && deploy/check-page --login ;;
         scripts) build && run_scripts ;;
         wine) build && run_wine ;;

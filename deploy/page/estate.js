@@ -1,0 +1,66 @@
+// A mixed estate on the emulated Hyper-V hosts of the local cluster, and what can happen to those hosts.
+import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
+import { CLUSTER } from "./driver.js";
+
+export const LONG_NAME = "RDS-Sitzungshost-Buchhaltung-Frankfurt-Produktion-01";
+
+/** Each host's VMs: a name, or the parameters of the emulator's request /vm/create. */
+const ESTATE = {
+  hv1: [
+    "DC01",
+    "Büro-Drucker",
+    "Intranet",
+    "=SUM(1+1)",
+    { vm: "SQL Server 01", mib: 8192 },
+    { vm: "CAD GPU", with: "dda" },
+    { vm: "Win11 Empfang", with: "tpm" },
+    { vm: "Template 2022", on: false },
+  ],
+  hv2: [
+    "ERP, Test",
+    "web1",
+    "web2",
+    "web10",
+    "Ärzte-App",
+    "<b>bold",
+    { vm: "Exchange (alt)", mib: 4096 },
+    { vm: "Lokal", folder: "D:\\VMs\\Lokal" },
+  ],
+  hv3: [
+    "DC02",
+    "app & api",
+    "old-crm",
+    { vm: "wsus", folder: "D:\\VMs\\wsus" },
+    "Zeiterfassung",
+    LONG_NAME,
+    ".NET Build",
+    "Dev/Test",
+    { vm: "FS-A", with: "shared-disk" },
+    { vm: "Archiv", with: "pass-through-disk" },
+  ],
+};
+
+async function ask(request, method) {
+  const { control } = JSON.parse(readFileSync(join(CLUSTER, "hyperv-hosts.json"), "utf8"));
+  const answer = await fetch(new URL(request, control), { method });
+  const text = await answer.text();
+  assert.ok(answer.ok, text);
+  return text;
+}
+
+/** Sends a request of docs/design/hyperv.md to the emulator. */
+export const emulate = (request, parameters) => ask(`${request}?${new URLSearchParams(parameters)}`, "POST");
+
+/** Returns the names of the VMs that are registered on a host, in any state. */
+export async function registeredOn(host) {
+  const lines = (await ask("states", "GET")).split("\n").map((line) => line.split(" "));
+  return lines.filter(([name]) => name === host.toUpperCase()).map((words) => words.slice(3).join(" "));
+}
+
+export async function createEstate() {
+  for (const [host, vms] of Object.entries(ESTATE)) {
+    for (const vm of vms) await emulate("vm/create", { host, mib: 1024, ...(typeof vm === "string" ? { vm } : vm) });
+  }
+}

@@ -1,0 +1,137 @@
+// What an administrator finds on five mornings, with a mixed estate on emulated Hyper-V hosts. The tests run in order.
+import assert from "node:assert/strict";
+import { after, before, test } from "node:test";
+import {
+  LAPTOP,
+  PHONE,
+  button,
+  cleanUp,
+  complaints,
+  confirm,
+  drover,
+  endAgent,
+  eventually,
+  flawsOn,
+  open,
+  openTab,
+  page,
+  shows,
+  startAgent,
+  startCluster,
+} from "./driver.js";
+import { LONG_NAME, createEstate, emulate, registeredOn } from "./estate.js";
+import { cutNames, isOnFirstScreen, repeatedSentences } from "./reading.js";
+
+/** How long the file server keeps a dead host's files open. That is the time for reading the page while its VMs wait. */
+const HANDLE_SECONDS = 120;
+
+const said = (text) => page.locator(".verdict").getByText(text);
+const offered = (name) => page.locator(".verdict :is(a, button)", { hasText: name });
+const row = (vm) => page.locator("tbody tr", { hasText: vm });
+const hostCard = (node, mood) => page.locator(`.host.${mood}[data-node=${node}]`);
+
+/** Reads a view on a phone and on a laptop, light and dark. `atOnce` are the elements that must be on the first screen. */
+async function assertReadable(name, view, atOnce) {
+  await open(view);
+  await page
+    .locator(view === "Hosts" ? ".host" : "tbody tr")
+    .first()
+    .waitFor();
+  const flaws = [];
+  for (const screen of [PHONE, LAPTOP]) {
+    for (const colorScheme of ["dark", "light"]) flaws.push(...(await flawsOn(screen, colorScheme, `${name}-${view.toLowerCase()}`)));
+    const at = `${view} at ${screen.width} px`;
+    for (const element of atOnce) if (!(await isOnFirstScreen(element))) flaws.push(`${at}: not on the first screen: ${element}`);
+    flaws.push(...(await repeatedSentences()).map((text) => `${at}: told twice: ${text}`));
+    flaws.push(...(await cutNames()).filter((vm) => vm !== LONG_NAME).map((vm) => `${at}: cut short: ${vm}`));
+  }
+  assert.deepEqual(flaws, []);
+}
+
+before(async () => {
+  const pages = await startCluster("--hypervisor=hyperv-emulated", "--vms=0");
+  await createEstate();
+  await openTab();
+  await page.goto(pages[0]);
+});
+
+after(cleanUp);
+
+test("before any VM is added, it says that none is protected and offers to add them", async () => {
+  await shows("#verdict", "25 VMs are not protected");
+  await assertReadable("new", "Discover", [said("25 VMs are not protected"), page.getByLabel("Select all"), button("Add .NET Build")]);
+  assert.doesNotMatch(await page.locator("#figures").innerText(), /0 VMs running/);
+  assert.match(await row("Dev/Test").innerText(), /in the cluster: Dev_Test/);
+});
+
+test("on a quiet day, it counts the VMs that are not protected and warns of nothing", async () => {
+  await page.getByLabel("Select all").check();
+  await button("Add 26 VMs").click();
+  await confirm("Add");
+  await shows("#figures", "25 of 26 VMs running");
+  const verdict = said("Nothing is wrong. 20 VMs protected, 5 not.");
+  await assertReadable("quiet", "Hosts", [verdict]);
+  assert.equal(await page.locator(".host.good").count(), 3);
+  await assertReadable("quiet", "VMs", [verdict]);
+});
+
+test("a failed drain and a hardware fault are one line each, with the button that helps", async () => {
+  await open("Hosts");
+  await button("Drain node1").click();
+  await confirm("Drain");
+  await shows(".operation", /Drain node1\s+failed/);
+  await emulate("host/event", { host: "hv3", source: "Microsoft-Windows-WHEA-Logger", code: 18 });
+  await shows(".operation", /Evacuate node3\s+failed/);
+  const atOnce = [
+    said("node3 has a hardware fault"),
+    said("Drain it, and have it repaired"),
+    page.locator(".verdict").getByRole("button", { name: "Drain node3" }),
+    said("node1 still has VMs after its drain"),
+    said(/CAD GPU stays: .* a device of its host/),
+    offered("What stays"),
+    offered("Drain again"),
+  ];
+  await assertReadable("drain", "Hosts", atOnce);
+  assert.equal(await page.locator("#problems li").count(), 2);
+  assert.ok(await hostCard("node1", "warn").isVisible());
+  assert.ok(await hostCard("node3", "bad").isVisible());
+  await assertReadable("drain", "VMs", atOnce);
+  await assertReadable("drain", "node1", atOnce);
+});
+
+test("a dead host is one problem, however many of its VMs wait", async () => {
+  await drover("node", "clear-faults", "node3", "--yes");
+  await drover("node", "resume", "node1", "--failback=immediate", "--wait", "--yes");
+  await shows("#verdict", "Nothing is wrong");
+  await emulate("file-server", { seconds: HANDLE_SECONDS });
+  await endAgent("node2", "SIGKILL");
+  await emulate("power-off", { host: "hv2" });
+  await shows("#problems", "file server");
+  const atOnce = [
+    said("node2 is down"),
+    said(/waiting for the file server/),
+    said("Start the host; it rejoins by itself."),
+    said("The loss of one more voter would stop the cluster."),
+    offered("What happened"),
+  ];
+  await assertReadable("down", "Hosts", atOnce);
+  assert.equal(await page.locator("#problems li").count(), 1);
+  await assertReadable("down", "VMs", atOnce);
+  await row("web10").getByText("waits to start").waitFor();
+});
+
+test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
+  await said(/VMs are back/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
+  await emulate("power-on", { host: "hv2" });
+  startAgent("node2");
+  await eventually(async () => assert.deepEqual(await registeredOn("hv2"), ["Lokal"]));
+  await shows("#figures", "25 of 26 VMs running");
+  await shows("#verdict", "Nothing is wrong");
+  await open("VMs");
+  await row("web10").getByText("to node2").waitFor();
+  const atOnce = [said(/node2 was lost .* VMs are back/), offered("What happened"), said("Nothing is wrong")];
+  await assertReadable("returned", "VMs", atOnce);
+  await assertReadable("returned", "Hosts", atOnce);
+});
+
+test("the page has no error", () => assert.deepEqual(complaints, []));
