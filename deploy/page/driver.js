@@ -43,7 +43,7 @@ export async function startCluster(...options) {
 
 const configOf = (node) => join(CLUSTER, node + ".yaml");
 
-/** Ends an agent that `startCluster` has started. */
+/** Ends an agent that `drover local up` has started, and waits until it is gone. */
 export async function endAgent(node, signal) {
   const { pid } = (await drover("local", "status")).find((agent) => agent.node === node);
   process.kill(pid, signal);

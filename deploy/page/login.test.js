@@ -8,7 +8,7 @@ import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { program } from "./browser.js";
 import { ADDRESS, DOMAIN, PASSWORD, startDomain } from "./domain.js";
-import { button, cleanUp, complaints, confirm, drover, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
+import { button, cleanUp, complaints, confirm, drover, endAgent, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
 
 let domain, origin, agent;
 
@@ -51,9 +51,7 @@ before(async () => {
   };
   const config = join(home, ".drover/local/node1.yaml");
   appendFileSync(config, `page: ${JSON.stringify({ directory })}\n`);
-  const { pid } = (await drover("local", "status")).find((each) => each.node === "node1");
-  process.kill(pid);
-  await eventually(() => assert.throws(() => process.kill(pid, 0)));
+  await endAgent("node1", "SIGTERM");
   agent = spawn(program("drover"), ["agent", "--config", config], { stdio: "ignore" });
   await openTab();
   // The status stays Healthy while an agent restarts, so it does not tell when the page is back.
