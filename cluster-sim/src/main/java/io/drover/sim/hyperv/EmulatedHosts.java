@@ -128,8 +128,10 @@ public final class EmulatedHosts implements AutoCloseable {
     }
 
     private void add(int number) {
+        // "drover host verify" connects to this address, so it must not lead to another machine.
+        String migrationAddress = "127.0.2." + (10 + number);
         EmulatedHost host = site.add(new HostShape(
-                "HV" + number, DOMAIN, HOST_MEMORY_MIB, 2, 16, FEATURES, "192.0.2." + (10 + number), List.of(SWITCH)));
+                "HV" + number, DOMAIN, HOST_MEMORY_MIB, 2, 16, FEATURES, migrationAddress, List.of(SWITCH)));
         services.put(
                 host.hostName(),
                 new WsmanService(host, host, host.misbehaviours(), timeline, VERSION, settings.language()));

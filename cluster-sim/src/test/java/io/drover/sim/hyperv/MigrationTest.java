@@ -244,7 +244,7 @@ class MigrationTest extends HostsFixture {
     @Test
     void networksDecideWhereMigrationsAreTaken() {
         String network = "Msvm_VirtualSystemMigrationNetworkSettingData";
-        assertThat(listeners()).containsExactly("192.0.2.11");
+        assertThat(listeners()).containsExactly("127.0.2.11");
         String query = "ASSOCIATORS OF {" + SERVICE_SETTINGS
                 + ".InstanceID='Microsoft:MigrationServiceSettingData'} WHERE AssocClass="
                 + SERVICE_SETTINGS + "Component";
@@ -259,13 +259,13 @@ class MigrationTest extends HostsFixture {
                                 Caller.instance(
                                         "NetworkSettings",
                                         network,
-                                        "string SubnetNumber 192.0.2.0",
+                                        "string SubnetNumber 127.0.2.0",
                                         "uint8 PrefixLength 28",
                                         "uint32 Metric 3"))
                         .returnValue())
                 .isZero();
         assertThat(hv1.query(query)).hasSize(1);
-        assertThat(listeners()).containsExactly("192.0.2.11");
+        assertThat(listeners()).containsExactly("127.0.2.11");
     }
 
     private List<String> listeners() {
