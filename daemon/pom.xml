@@ -214,45 +214,10 @@
         </executions>
       </plugin>
       <plugin>
-        <!-- After the plugins that make the jar and copy its libraries, since the class archive needs both. -->
+        <!-- The profiles use it. It comes after the plugins that make the jar and copy its libraries, since it needs both. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <version>3.6.2</version>
-        <executions>
-          <execution>
-            <!-- The demonstration guest is assembled from its source. -->
-            <id>assemble-guest</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/src/main/guest/build</argument>
-                <argument>${project.build.outputDirectory}/guest/guest.bin</argument>
-              </arguments>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- With it, commands start several times faster. -->
-            <id>class-archive</id>
-            <phase>package</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <skip>${archive.skip}</skip>
-              <executable>sh</executable>
-              <arguments>
-                <argument>${project.basedir}/../deploy/bin/drover-archive</argument>
-                <argument>--commands</argument>
-              </arguments>
-              <!-- It says why it has failed, and Drover works without an archive. -->
-              <successCodes>0,2</successCodes>
-            </configuration>
-          </execution>
-        </executions>
       </plugin>
       <plugin>
         <!-- Only deploy/mutation-test runs it, and names the classes to mutate. -->
@@ -289,4 +254,46 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- With a class archive, commands start several times faster. Creating it needs a shell. -->
+      <id>class-archive</id>
+      <activation>
+        <os>
+          <family>unix</family>
+        </os>
+        <file>
+          <exists>/bin/sh</exists>
+        </file>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>class-archive</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <skip>${archive.skip}</skip>
+                  <executable>/bin/sh</executable>
+                  <arguments>
+                    <argument>${project.basedir}/../deploy/bin/drover-archive</argument>
+                    <argument>--commands</argument>
+                  </arguments>
+                  <!-- It says why it has failed, and Drover works without an archive. -->
+                  <successCodes>0,1,2</successCodes>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -6,14 +6,30 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class GuestImageTest {
     @TempDir
     Path folder;
+
+    @Test
+    @Tag("extended")
+    void committedBootSectorMatchesItsSource() throws IOException, InterruptedException {
+        Path assembled = folder.resolve("guest.bin");
+        Process build = new ProcessBuilder("sh", "src/main/guest/build", assembled.toString())
+                .redirectErrorStream(true)
+                .start();
+        String output = new String(build.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertThat(build.waitFor()).as(output).isZero();
+        assertThat(Path.of("src/main/resources/guest/guest.bin"))
+                .as("the committed boot sector; src/main/guest/build says how to update it")
+                .hasSameBinaryContentAs(assembled);
+    }
 
     @Test
     void imageIsABootableFloppyWithItsParameters() throws IOException {
