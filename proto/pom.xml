@@ -31,14 +31,21 @@
   </dependencies>
 
   <build>
-    <extensions>
-      <extension>
+    <plugins>
+      <plugin>
+        <!-- Sets os.detected.classifier. It runs as a goal, because Eclipse and VS Code do not run it as an extension. -->
         <groupId>kr.motd.maven</groupId>
         <artifactId>os-maven-plugin</artifactId>
         <version>1.7.1</version>
-      </extension>
-    </extensions>
-    <plugins>
+        <executions>
+          <execution>
+            <phase>initialize</phase>
+            <goals>
+              <goal>detect</goal>
+            </goals>
+          </execution>
+        </executions>
+      </plugin>
       <plugin>
         <groupId>org.xolstice.maven.plugins</groupId>
         <artifactId>protobuf-maven-plugin</artifactId>
