@@ -128,6 +128,11 @@ public final class ClusterModel {
         return this;
     }
 
+    /** Adds a VM that should run and has no host yet. */
+    public ClusterModel waiting(VmSpec spec) {
+        return put(VmRecord.added(spec, DesiredState.RUNNING));
+    }
+
     /** A VM that is off. */
     public ClusterModel off(VmSpec spec) {
         records.vms().put(spec.id(), VmRecord.added(spec, DesiredState.OFF));

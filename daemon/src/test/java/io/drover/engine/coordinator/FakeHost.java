@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -70,6 +71,7 @@ public final class FakeHost {
 
     private long incarnation = 1;
     private long sequence;
+    private OptionalLong staleMemoryHeld = OptionalLong.empty();
 
     FakeHost(ClusterModel cluster, NodeId id, long memory) {
         this.cluster = cluster;
@@ -286,6 +288,11 @@ public final class FakeHost {
                 .sum();
     }
 
+    /** Keeps reporting the memory that is free now. A real host reports freed memory later than guest states. */
+    public void staleMemoryReport(boolean isStale) {
+        staleMemoryHeld = isStale ? OptionalLong.of(memoryHeld()) : OptionalLong.empty();
+    }
+
     public long memory() {
         return memory;
     }
@@ -386,7 +393,8 @@ public final class FakeHost {
                 said,
                 List.copyOf(toStart),
                 new TreeMap<>(),
-                new ResourceReport(memory, memory - memoryHeld(), 8, 0.1, networks, running),
+                new ResourceReport(
+                        memory, memory - staleMemoryHeld.orElseGet(this::memoryHeld), 8, 0.1, networks, running),
                 new LeaseReport(
                         lease.state(),
                         Optional.of(lease.terms()),

@@ -7,10 +7,13 @@ import io.drover.engine.lease.VoterMemory;
 import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.RenewalNote;
 import io.drover.model.RenewalSeen;
 import io.drover.model.VoterSet;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 
 /** A host's own lease and its voice in those of others. Requests take no time; its disk survives everything but a loss. */
 public final class FakeLease {
@@ -19,6 +22,8 @@ public final class FakeLease {
     private VoterMemory disk = VoterMemory.EMPTY;
     private LeaseVoter voter;
     private LeaseHolder holder;
+    private RenewalNote note = RenewalNote.NONE;
+    private final Map<NodeId, RenewalNote> notesReceived = new HashMap<>();
 
     FakeLease(ClusterModel cluster, FakeHost host) {
         this.cluster = cluster;
@@ -62,6 +67,11 @@ public final class FakeLease {
         return holder.state(cluster.nanos());
     }
 
+    /** Sends this note with all later renewals. */
+    public void renewWith(RenewalNote note) {
+        this.note = note;
+    }
+
     /** Asks every voter that it can reach. */
     public void renew() {
         if (host.inContact()) {
@@ -72,6 +82,7 @@ public final class FakeLease {
             if (other == null || !cluster.isLinked(host, other)) {
                 continue;
             }
+            other.lease().notesReceived.put(host.id(), note);
             LeaseVoter.Answer answer = other.lease()
                     .voter
                     .renew(
@@ -125,6 +136,9 @@ public final class FakeLease {
     }
 
     List<RenewalSeen> renewals() {
-        return voter.renewals(cluster.nanos());
+        return voter.renewals(cluster.nanos()).stream()
+                .map(seen ->
+                        new RenewalSeen(seen.node(), seen.incarnation(), seen.age(), notesReceived.get(seen.node())))
+                .toList();
     }
 }

@@ -176,4 +176,20 @@ class IdleRoundsTest {
 
         assertThat(pass(1_000)).isTrue();
     }
+
+    @Test
+    void aDeadlineIsMetThatAppliesOnlyUntilASuspectedNodeMayBeFenced() {
+        pass(1_000);
+        reporting = List.of(A);
+        pass(30_000);
+        Instant now = START.plusMillis(millis);
+        // The grace period after an outage ends in one second, which is sooner than a round looks ahead.
+        Duration grace = ClusterSettings.DEFAULTS.lease().duration().multipliedBy(2);
+        evidence.wasCutOff(now.plusSeconds(1).minus(grace));
+        isDue = view -> !view.now().isBefore(now.plusMillis(500))
+                && Suspicion.hindrance(view).isPresent();
+
+        assertThat(pass(500)).isTrue();
+        assertThat(pass(500)).isFalse();
+    }
 }

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.HealthLevel;
+import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
@@ -17,7 +18,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** VMs return to nodes that they prefer. */
-class FailbackTest {
+class FailbackTest extends AffinityRulesFixture {
     private static final VmSpec VM = Specs.prefers(Specs.of("vm1", 4), "hv1", "hv2");
 
     private static ClusterModel immediate(int hosts) {
@@ -177,5 +178,38 @@ class FailbackTest {
         cluster.ask(new Request.Arm(Requests.ADMIN));
         cluster.quiet();
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
+    }
+
+    @Test
+    void aGroupDoesNotFailBackToANodeThatHasRefusedAMember() {
+        ClusterModel cluster = ClusterModel.of(2)
+                .running(VM, "hv2")
+                .running("partner", "hv2", 4)
+                .moves((vm, source, target, attempt) ->
+                        vm.equals(VM.id()) ? MoveScript.End.REFUSES : MoveScript.End.ARRIVES);
+        OperationId refused = cluster.begin(Requests.migrateTo("vm1", "hv1"));
+        cluster.end(refused);
+
+        with(cluster, together("vm1", "partner"))
+                .failback(FailbackMode.IMMEDIATE)
+                .quiet();
+
+        assertThat(cluster.operations().keySet()).containsExactly(refused);
+    }
+
+    @Test
+    void aVmDoesNotFailBackWhileARuleThatNamesItIsBeingRepaired() {
+        ClusterModel cluster = with(immediate(4), apart("vm1", "a", "b"))
+                .roundsOfMove(10)
+                .running(VM, "hv2")
+                .running(Specs.fixed(Specs.of("a", 4)), "hv3")
+                .running(Specs.onlyOn(Specs.of("b", 4), "hv3", "hv4"), "hv3");
+
+        cluster.tick();
+
+        assertThat(cluster.operations().values())
+                .extracting(operation -> operation.vm().orElseThrow().value())
+                .containsExactly("b");
+        assertThat(cluster.quiet().nodeOf("vm1")).isEqualTo("hv1");
     }
 }

@@ -10,12 +10,17 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.DesiredState;
+import io.drover.model.FailbackMode;
+import io.drover.model.GuestState;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
+import io.drover.model.Purpose;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import io.drover.model.VmSpecBuilder;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -178,5 +183,87 @@ class JointPlanTest extends AffinityRulesFixture {
                 .contains("placement.cpuRatio");
         assertThat(cluster.ask(Requests.add(two.cpus(left).build(), DesiredState.RUNNING)))
                 .isInstanceOf(Verdict.Accepted.class);
+    }
+
+    /** Preemption is on, and a VM of low priority that cannot move takes 30 of the 64 GiB of hv1. */
+    private static ClusterModel withLowPriorityVm() {
+        return with(ClusterModel.of(3), PREEMPTING).running(onlyOnHv1("low", 30, Priority.LOW), "hv1");
+    }
+
+    private static VmSpec onlyOnHv1(String name, long gib, Priority priority) {
+        return Specs.onlyOn(Specs.of(name, gib), "hv1").withPriority(priority);
+    }
+
+    private static List<String> preempted(ClusterModel cluster) {
+        return cluster.operations().values().stream()
+                .filter(operation -> operation.purpose() == Purpose.PREEMPTION)
+                .map(operation -> operation.vm().orElseThrow().value())
+                .toList();
+    }
+
+    @Test
+    void nothingIsPreemptedForMemoryOfAVmThatIsOffButNotYetRecordedAsStopped() {
+        ClusterModel cluster = withLowPriorityVm().running("stopping", "hv1", 30);
+        cluster.begin(Requests.stop("stopping"));
+        cluster.round();
+        cluster.host("hv1").guest("stopping", GuestState.OFF, 30);
+        cluster.hear();
+
+        cluster.waiting(onlyOnHv1("high", 30, Priority.HIGH)).round();
+
+        assertThat(preempted(cluster.quiet())).isEmpty();
+        assertThat(cluster.host("hv1").guest("high")).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void nothingIsPreemptedForMemoryThatAFailingMigrationHoldsOnItsTarget() {
+        ClusterModel cluster = withLowPriorityVm()
+                .failback(FailbackMode.IMMEDIATE)
+                .moves((vm, source, target, attempt) -> MoveScript.End.BREAKS)
+                .running(Specs.prefers(Specs.of("moving", 30), "hv1"), "hv2");
+        cluster.until(() -> cluster.host("hv1").guest("moving").isPresent(), Duration.ofMinutes(1));
+
+        cluster.waiting(onlyOnHv1("high", 30, Priority.HIGH)).quiet();
+
+        assertThat(preempted(cluster)).isEmpty();
+        assertThat(cluster.host("hv1").guest("high")).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void nothingIsPreemptedForMemoryThatTheSourceOfAMigrationStillReportsAsUsed() {
+        ClusterModel cluster = withLowPriorityVm().running("moving", "hv1", 30);
+        cluster.host("hv1").staleMemoryReport(true);
+        cluster.end(cluster.begin(Requests.migrateTo("moving", "hv2")));
+
+        cluster.waiting(onlyOnHv1("high", 30, Priority.HIGH)).tick();
+        cluster.host("hv1").staleMemoryReport(false);
+
+        assertThat(preempted(cluster.quiet())).isEmpty();
+        assertThat(cluster.host("hv1").guest("high")).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aHostStaysReservedAfterAPreemptionUntilItReportsTheFreedMemory() {
+        ClusterModel cluster = withLowPriorityVm().waiting(onlyOnHv1("high", 60, Priority.HIGH));
+        cluster.host("hv1").staleMemoryReport(true);
+        cluster.until(() -> !cluster.host("hv1").isExecutingAnything(), Duration.ofMinutes(1))
+                .tick();
+
+        cluster.host("hv1").staleMemoryReport(false);
+
+        assertThat(preempted(cluster.quiet())).containsExactly("low");
+        assertThat(cluster.host("hv1").guest("high")).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void theDependencyOfARunningVmIsNotPreemptedForALessImportantVm() {
+        ClusterModel cluster = withLowPriorityVm().running(Specs.priority(Specs.of("web", 4), Priority.HIGH), "hv2");
+        cluster.ask(Requests.set("web", "startAfter", "low"));
+
+        cluster.waiting(onlyOnHv1("medium", 60, Priority.MEDIUM));
+        assertThat(preempted(cluster.quiet())).isEmpty();
+
+        cluster.ask(Requests.set("web", "priority", "medium"));
+        assertThat(preempted(cluster.quiet())).containsExactly("low");
     }
 }

@@ -7,9 +7,12 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
+import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.AffinityRule;
 import io.drover.model.FailbackMode;
 import io.drover.model.FeatureLevel;
+import io.drover.model.Obstacle;
+import io.drover.model.ObstacleKind;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Racks;
 import io.drover.model.RuleScope;
@@ -17,6 +20,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** Rules about racks and sites, and rules that contradict each other. */
 class RackRulesTest extends AffinityRulesFixture {
@@ -135,5 +140,41 @@ class RackRulesTest extends AffinityRulesFixture {
         assertThat(cluster.settings().placement().racks().list())
                 .extracting(rack -> rack.name() + rack.nodes())
                 .containsExactly("a[hv1, hv5, hv6]", "r1[hv2]", "r2[hv3, hv4]");
+    }
+
+    @ParameterizedTest
+    @EnumSource(AffinityRule.Kind.class)
+    void noFailoverIsPromisedWhileAnotherVmOfARackRuleWaitsToStart(AffinityRule.Kind kind) {
+        ClusterModel cluster =
+                racked().running("a", "hv1", 4).waiting(Specs.of("b", 100)).ticks(2);
+        assertThat(failover(cluster, "a").isPossible()).isTrue();
+
+        with(cluster, by(RuleScope.RACK, rule(kind, true, "a", "b")));
+
+        assertThat(failover(cluster, "a").obstacle()).map(Obstacle::kind).contains(ObstacleKind.PARTNER_WAITS);
+    }
+
+    private static Validation.Outlook failover(ClusterModel cluster, String vm) {
+        return Validation.failoverOf(cluster.vm(vm), cluster.view()).orElseThrow();
+    }
+
+    @Test
+    void noVmMovesAsideForARepairThatWouldBreakARackRule() {
+        ClusterModel cluster = racked().running(Specs.onlyOn(Specs.of("a", 4), "hv1", "hv3"), "hv1")
+                .running(Specs.fixed(Specs.of("b", 4)), "hv1")
+                .running(Specs.fixed(Specs.of("c", 4)), "hv1")
+                .running("bystander", "hv3", 4);
+
+        // Moving a to hv3 would repair two rules and break one, so the search finds it but the checker vetoes it.
+        with(
+                cluster,
+                apart("a", "b"),
+                apart("a", "c"),
+                apart("a", "bystander"),
+                by(RuleScope.RACK, together("a", "b")));
+        assertThat(cluster.quiet().movesBegun()).isZero();
+
+        with(cluster, apart("a", "b"), apart("a", "c"), apart("a", "bystander"));
+        assertThat(cluster.quiet().nodeOf("a")).isEqualTo("hv3");
     }
 }

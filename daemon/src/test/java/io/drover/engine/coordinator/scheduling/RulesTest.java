@@ -46,7 +46,7 @@ class RulesTest extends AffinityRulesFixture {
         ClusterModel cluster = with(ClusterModel.of(2), apart("vm1", "vm2", "vm3"))
                 .running("vm1", "hv1", 4)
                 .running("vm2", "hv2", 4)
-                .put(VmRecord.added(Specs.of("vm3", 4), DesiredState.RUNNING));
+                .waiting(Specs.of("vm3", 4));
         cluster.ticks(20);
 
         VmStates.Condition condition = VmStates.of(cluster.vm("vm3"), cluster.view());
@@ -64,9 +64,9 @@ class RulesTest extends AffinityRulesFixture {
                 .host("small", 20)
                 .host("large", 64)
                 .running("load", "large", 30)
-                .put(VmRecord.added(Specs.of("vm1", 8), DesiredState.RUNNING))
-                .put(VmRecord.added(Specs.of("vm2", 8), DesiredState.RUNNING))
-                .put(VmRecord.added(Specs.of("vm3", 8), DesiredState.RUNNING));
+                .waiting(Specs.of("vm1", 8))
+                .waiting(Specs.of("vm2", 8))
+                .waiting(Specs.of("vm3", 8));
         cluster.ticks(10);
 
         assertThat(nodesOf(cluster, "vm1", "vm2", "vm3")).containsExactly("large");
@@ -77,11 +77,10 @@ class RulesTest extends AffinityRulesFixture {
         ClusterModel cluster = with(ClusterModel.of(0), together("vm1", "manual", "failed"))
                 .host("small", 20)
                 .host("large", 64)
-                .put(VmRecord.added(
-                        Specs.priority(Specs.of("manual", 20), Priority.NO_AUTO_START), DesiredState.RUNNING))
+                .waiting(Specs.priority(Specs.of("manual", 20), Priority.NO_AUTO_START))
                 .put(VmRecord.added(Specs.of("failed", 20), DesiredState.RUNNING)
                         .withFailed(true))
-                .put(VmRecord.added(Specs.prefers(Specs.of("vm1", 8), "small"), DesiredState.RUNNING));
+                .waiting(Specs.prefers(Specs.of("vm1", 8), "small"));
         cluster.ticks(10);
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("small");
@@ -111,7 +110,7 @@ class RulesTest extends AffinityRulesFixture {
         ClusterModel cluster = with(ClusterModel.of(2), together("vm1", "vm2"))
                 .running("vm1", "hv1", 4)
                 .running("load", "hv1", 58)
-                .put(VmRecord.added(Specs.of("vm2", 8), DesiredState.RUNNING));
+                .waiting(Specs.of("vm2", 8));
         cluster.quiet();
 
         assertThat(nodesOf(cluster, "vm1", "vm2")).containsExactly("hv2");
@@ -259,7 +258,7 @@ class RulesTest extends AffinityRulesFixture {
                 .startFails("vm3", "hv1", 2)
                 .startFails("vm3", "hv2", 2);
         for (String vm : List.of("vm1", "vm2", "vm3")) {
-            cluster.put(VmRecord.added(Specs.limits(Specs.of(vm, 4), 1, 1), DesiredState.RUNNING));
+            cluster.waiting(Specs.limits(Specs.of(vm, 4), 1, 1));
         }
         cluster.until(
                 () -> cluster.vm("vm3").phase() instanceof Phase.Placed placed
@@ -276,9 +275,35 @@ class RulesTest extends AffinityRulesFixture {
         ClusterModel cluster = with(ClusterModel.of(2), apart("vm1", "vm2"))
                 .running("vm1", "hv2", 4)
                 .startFails("vm2", "hv1", 2)
-                .put(VmRecord.added(Specs.limits(Specs.of("vm2", 4), 1, 1), DesiredState.RUNNING));
+                .waiting(Specs.limits(Specs.of("vm2", 4), 1, 1));
         cluster.until(() -> cluster.host("hv1").isExecuting(new VmId("vm2")), Duration.ofMinutes(1));
 
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Placed(new NodeId("hv2"), 1));
+    }
+
+    /** Memory is reserved for web, which waits ten seconds for its dependency. */
+    private static ClusterModel withDelayedStart() {
+        return ClusterModel.of(3)
+                .waiting(Specs.onlyOn(Specs.of("db", 4), "hv3").withReadyAfter(Duration.ofSeconds(10)))
+                .waiting(Specs.onlyOn(Specs.of("web", 24), "hv1", "hv2").withStartAfter(List.of(new VmId("db"))))
+                .running("bystander", "hv1", 20);
+    }
+
+    @Test
+    void noRuleIsRepairedForAWaitingVmWhoseMemoryIsReserved() {
+        ClusterModel cluster = with(withDelayedStart(), apart("web", "rival")).running("rival", "hv2", 4);
+
+        assertThat(cluster.ticks(20).movesBegun()).isZero();
+        assertThat(cluster.host("hv1").guest("web")).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void noVmMovesAsideForAGroupMemberWhoseMemoryIsReserved() {
+        ClusterModel cluster = with(withDelayedStart(), together("app", "web"), apart("app", "rival"))
+                .running(Specs.fixed(Specs.of("app", 4)), "hv1")
+                .running(Specs.fixed(Specs.of("rival", 4)), "hv1");
+
+        assertThat(cluster.ticks(20).movesBegun()).isZero();
+        assertThat(cluster.host("hv1").guest("web")).contains(GuestState.RUNNING);
     }
 }

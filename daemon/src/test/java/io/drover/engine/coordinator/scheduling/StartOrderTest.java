@@ -9,13 +9,18 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.model.DesiredState;
+import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -113,5 +118,19 @@ class StartOrderTest {
 
     private static Optional<String> awaitedByWeb(ClusterModel cluster) {
         return StartOrder.awaited(new Round(cluster.view()), cluster.vm("web").spec());
+    }
+
+    @Test
+    void anUnclaimedVmWaitsAgainIfItsDependencyFails() {
+        ClusterModel cluster = ClusterModel.of(3).running("db", "hv3", 4).ticks(2);
+        cluster.ask(Requests.set("db", "readyAfter", "30s"));
+        VmSpec web = Specs.of("web", 4).withStartAfter(List.of(new VmId("db")));
+        cluster.put(VmRecord.added(web, DesiredState.RUNNING).assignedTo(new NodeId("hv3")));
+
+        cluster.host("hv3").powerOff();
+        cluster.until(() -> runs(cluster, "db"), Duration.ofMinutes(1));
+
+        assertThat(runs(cluster, "web")).isFalse();
+        assertThat(runs(cluster.ticks(35), "web")).isTrue();
     }
 }

@@ -10,6 +10,7 @@ import io.drover.model.FailoverPolicyBuilder;
 import io.drover.model.FencingState;
 import io.drover.model.NodeId;
 import io.drover.model.NodeState;
+import io.drover.model.RenewalNote;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -185,5 +186,45 @@ class SuspicionTest {
                 .build();
         assertThat(new EvidenceCollector(self, List.of()).seen(later).findings().cutOffAt())
                 .contains(later.now());
+    }
+
+    @Test
+    void renewalsOfThePreviousIncarnationCountWhileTheAnswerToAJoinIsDelayed() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(3);
+        cluster.host("hv3")
+                .inContact(false)
+                .lease()
+                .renewWith(RenewalNote.joining(cluster.node("hv3").home()));
+        cluster.put(cluster.node("hv3").joined());
+        assertThat(fencing(cluster.ticks(20), "hv3")).isEqualTo(FencingState.CLEAR);
+
+        cluster.host("hv3").lease().renewWith(RenewalNote.NONE);
+        assertThat(fencing(cluster.ticks(20), "hv3")).isEqualTo(FencingState.FENCED);
+    }
+
+    @Test
+    void aRenewalFromAnEarlierJoinDoesNotMakeARebootedNodeLookSilent() {
+        ClusterModel cluster = ClusterModel.of(3);
+        cluster.host("hv3")
+                .lease()
+                .renewWith(RenewalNote.joining(cluster.node("hv3").home()));
+        cluster.ticks(3).host("hv3").powerOff();
+
+        cluster.ticks(10).host("hv3").powerOn();
+
+        assertThat(Suspicion.all(cluster.view())).isEmpty();
+    }
+
+    @Test
+    void restartedVotersCountSilenceOnlyFromTheirRestart() {
+        ClusterModel cluster = ClusterModel.of(3).ticks(3);
+        cluster.host("hv3").inContact(false);
+        cluster.ticks(30);
+
+        cluster.host("hv1").restartAgent();
+        cluster.host("hv2").restartAgent();
+        cluster.hear();
+
+        assertThat(Suspicion.all(cluster.view())).isEmpty();
     }
 }
