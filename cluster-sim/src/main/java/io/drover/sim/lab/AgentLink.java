@@ -22,6 +22,8 @@ final class AgentLink implements AutoCloseable {
 
     /** Returns a stub for one call with the given timeout. */
     ClusterServiceGrpc.ClusterServiceBlockingStub stub(Duration limit) {
+        // Otherwise an agent that has just started stays unreachable for seconds.
+        channel.resetConnectBackoff();
         return ClusterServiceGrpc.newBlockingStub(channel).withDeadlineAfter(limit.toMillis(), TimeUnit.MILLISECONDS);
     }
 

@@ -411,7 +411,7 @@ public final class LabCluster implements AutoCloseable {
         }
         isEnding = true;
         agents.close();
-        agents.nodes().forEach(LabNode::crash);
+        agents.nodes().forEach(LabNode::kill);
         switches.values().forEach(PowerSwitch::close);
         if (network != null) {
             network.close();

@@ -389,6 +389,23 @@ final class LabNode {
         return before;
     }
 
+    /** Kills the agent and then all other processes. Unlike {@link #crash}, it needs no Unix signals. */
+    void kill() {
+        if (agentRuns()) {
+            killAgent();
+        }
+        Waits.until("the processes of " + name + " exit", LabCluster.LIMIT, () -> {
+            List<ProcessHandle> left = processes();
+            left.forEach(ProcessHandle::destroyForcibly);
+            return left.stream().allMatch(LabNode::hasExited);
+        });
+    }
+
+    /** An orphan counts as alive until it is reaped, which in a container may be never. It has no command by then. */
+    static boolean hasExited(ProcessHandle process) {
+        return !process.isAlive() || process.info().command().isEmpty();
+    }
+
     /** Freezes only the agent. */
     void freezeAgent() {
         Signals.send("STOP", List.of(agent().toHandle()));
