@@ -173,7 +173,7 @@ final class LabRunCommand implements Callable<Integer> {
         }
     }
 
-    private static void remove(Path root) throws IOException {
+    static void remove(Path root) throws IOException {
         try (Stream<Path> files = Files.walk(root)) {
             for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
                 Files.deleteIfExists(file);

@@ -9,13 +9,11 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What an administrator decides, by the commands of the program, from a cluster of real agents. */
-@Tag("laboratory")
+@WithClusters
 class AdministrationLabTest {
     private static final int USAGE = 2;
     private static final int REFUSED = 3;
@@ -23,17 +21,12 @@ class AdministrationLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 256, 256, 256);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(256, 256, 256);
         lab.addGuest("vm1", "node1", 32, 1);
         lab.addGuest("vm2", "node1", 32, 1);
         lab.awaitAllUp();
         lab.awaitVoters();
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @Test

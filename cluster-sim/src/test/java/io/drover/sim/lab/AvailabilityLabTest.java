@@ -8,26 +8,19 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import java.util.List;
 import java.util.stream.StreamSupport;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code drover availability} on real agents, held against the ticks that the guests write. */
-@Tag("laboratory")
+@WithClusters
 class AvailabilityLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(1024, 1024, 1024);
         lab.setLease(Lab.LONG_LEASE);
         lab.awaitVoters();
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     private static JsonNode availability() {

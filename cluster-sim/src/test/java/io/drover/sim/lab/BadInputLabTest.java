@@ -7,13 +7,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What cannot be done is refused with one clear error that says what to do, and changes nothing. */
-@Tag("laboratory")
+@WithClusters
 class BadInputLabTest {
     private static final int USAGE = 2;
     private static final int REFUSED = 3;
@@ -22,17 +20,12 @@ class BadInputLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 256, 64);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(256, 64);
         lab.setLease(Lab.LONG_LEASE);
         lab.addGuest("vm1", "node1", 32, 1);
         lab.addGuest("large", "node1", 128, 1);
         lab.awaitAllUp();
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @Test

@@ -15,12 +15,14 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds the simulator against real agents on emulated Hyper-V hosts. */
-@Tag("laboratory")
-@Tag("slow")
+@WithClusters
+@Tag("release")
+@Isolated("its scenarios have short leases")
 class BothWaysLabTest {
     static List<Path> scenarios() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("src/test/resources/lab/both-ways"))) {

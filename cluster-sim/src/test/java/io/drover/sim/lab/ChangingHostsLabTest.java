@@ -25,30 +25,31 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLContext;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.CleanupMode;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Closed clusters whose hosts come and go, by the commands that people type. */
-@Tag("laboratory")
-@Tag("slow")
+@WithClusters
+@Isolated("up to six nodes with short leases need both processors")
 class ChangingHostsLabTest {
     private final List<LabNode> nodes = new ArrayList<>();
 
-    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Clusters clusters;
     private Path root;
 
     /** The node on whose host the commands are typed. */
     private int asked = 1;
 
-    @AfterEach
-    void end() {
-        nodes.forEach(LabNode::crash);
+    @BeforeEach
+    void prepare(Clusters clusters) {
+        this.clusters = clusters;
+        root = clusters.folder();
     }
 
     @Test
+    @Tag("release")
     void nodeInReserveTakesOverAndTheReplacedFounderReturnsHarmlessly() throws IOException {
         grow(5, "5s");
         add("5s", "node", "join", admin("node", "token", "node6"));
@@ -69,6 +70,7 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    @Tag("release")
     void fiveHostsEndOneAfterAnotherAndReturnInAnotherOrder() throws IOException {
         grow(5, "5s");
         asked = 5;
@@ -186,6 +188,7 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    @Tag("release")
     void revokedNodeLosesItsLeaseAndItsServerWithinAMinute() throws IOException {
         grow(3, "15m");
         EmbeddedServer own =
@@ -207,6 +210,7 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    @Tag("release")
     void hungServerOfALivingNodeIsShownUntilItServesAgain() throws IOException {
         grow(3, "15m");
         ProcessHandle server = node(3).zookeeper().orElseThrow();
@@ -221,6 +225,7 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    @Tag("release")
     void voterTakesABackupByItselfThatRestoresARemovedVm() throws IOException {
         grow(1, "15m");
         admin("vm", "add", "vm1", "--memory", "32MiB", "--state", "off");
@@ -237,6 +242,7 @@ class ChangingHostsLabTest {
     }
 
     @Test
+    @Tag("release")
     void ensembleFormsAndChangesAgainAfterAllItsDataIsLost() throws IOException {
         grow(3, "15m");
         for (LabNode node : nodes) {
@@ -257,7 +263,7 @@ class ChangingHostsLabTest {
     }
 
     private void grow(int size, String replaceAfter) throws IOException {
-        synchronized (Lab.STARTING) {
+        synchronized (Clusters.STARTING) {
             add(replaceAfter, "cluster", "create", "prod", "--node", "node1");
             awaitStatus("Healthy");
             admin("config", "set", "lease.duration=6s", "failover.suspectAfter=6s");
@@ -272,7 +278,7 @@ class ChangingHostsLabTest {
 
     private void add(String replaceAfter, String... command) throws IOException {
         int[] ports = TestPorts.of(5);
-        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1);
+        LabNode node = clusters.node(LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1]);
         nodes.add(node);
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of(

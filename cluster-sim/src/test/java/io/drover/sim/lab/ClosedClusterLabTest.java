@@ -32,30 +32,29 @@ import javax.net.SocketFactory;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.SSLException;
 import org.apache.zookeeper.KeeperException;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts become a closed cluster by the commands that people type, and move a real guest. */
-@Tag("laboratory")
+@WithClusters
 class ClosedClusterLabTest {
     private static final int REFUSED = 3;
     private static final int UNREACHABLE = 6;
 
     private final List<LabNode> nodes = new ArrayList<>();
 
-    @TempDir
+    private Clusters clusters;
     private Path root;
 
-    @AfterEach
-    void end() {
-        nodes.forEach(LabNode::crash);
+    @BeforeEach
+    void prepare(Clusters clusters) {
+        this.clusters = clusters;
+        root = clusters.folder();
     }
 
     @Test
     void hostsJoinByTokenAndOnlyValidCredentialsGetIn() throws IOException, InterruptedException, KeeperException {
-        synchronized (Lab.STARTING) {
+        synchronized (Clusters.STARTING) {
             setUp("cluster", "create", "prod", "--node", "node1");
             admin("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
             setUp("node", "join", admin("node", "token", "node2"));
@@ -187,7 +186,7 @@ class ClosedClusterLabTest {
 
     private void setUp(String... command) {
         int[] ports = TestPorts.of(5);
-        LabNode node = new LabNode(root, LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1], Map.of(), 1);
+        LabNode node = clusters.node(LabSite.LOOPBACK, nodes.size() + 1, ports[0], ports[1]);
         List<String> arguments = new ArrayList<>(List.of(command));
         arguments.addAll(List.of("--address", "127.0.0.1", "--hypervisor", "qemu", "--no-start"));
         arguments.addAll(List.of(
@@ -209,7 +208,6 @@ class ClosedClusterLabTest {
                 .pollInterval(Duration.ofMillis(500))
                 .untilAsserted(() -> assertThat(
                                 run("status", "--agents", asked.address()).all())
-                        .as(Files.readString(asked.log()))
                         .containsPattern(pattern));
     }
 

@@ -17,15 +17,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A drain moves guests live, and they run on whatever becomes of the agents. */
-@Tag("laboratory")
+@WithClusters
+@SharesCluster
 class DrainLabTest {
     /** A migration of one of the guests then takes about four seconds. */
     private static final long SLOW_MIB_PER_SECOND = 8;
@@ -37,24 +36,16 @@ class DrainLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
-        lab.setLease(Lab.LONG_LEASE);
+    static void start(Clusters clusters) {
+        lab = clusters.shared();
         for (int i = 0; i < VMS.size(); i++) {
             lab.addGuest(VMS.get(i), "node" + (i % 3 + 1), 48, WORKING_SET_MIB);
         }
     }
 
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
-    }
-
     @BeforeEach
     void allIsWell() {
-        lab.awaitAllUp();
-        lab.awaitVoters();
-        Guests.assertCounting(lab, VMS);
+        lab.awaitReady(VMS);
     }
 
     /** Whatever a test does, the next one finds every agent running and every node in service. */
@@ -70,7 +61,6 @@ class DrainLabTest {
     }
 
     @Test
-    @Tag("smoke")
     void drainAndResumeMigrateAllGuestsAndReportTheTrueBlackout() {
         Set<String> operationsBefore = operationIds();
         List<String> moved = Statuses.on(lab.status(), "node1");
@@ -114,7 +104,7 @@ class DrainLabTest {
             // As the service's supervision does.
             lab.node(coordinator).startAgent();
             Command.Result result = drain.result();
-            assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();
+            assertThat(result.code()).as(result.all()).isZero();
         }
         GetStatusResponse after = lab.status();
         assertThat(after.getCoordinator()).isNotEqualTo(coordinator);
@@ -139,7 +129,7 @@ class DrainLabTest {
             server.destroyForcibly();
             server.onExit().join();
             Command.Result result = drain.result();
-            assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();
+            assertThat(result.code()).as(result.all()).isZero();
         }
         assertThat(Statuses.on(lab.status(), drained)).isEmpty();
         Guests.assertCounting(lab, VMS);

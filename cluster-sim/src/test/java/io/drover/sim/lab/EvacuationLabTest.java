@@ -14,14 +14,13 @@ import io.drover.proto.v1.VmStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that becomes unhealthy is emptied; one whose probe only flaps is not. */
-@Tag("laboratory")
+@WithClusters
+@SharesCluster
 class EvacuationLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2", "vm3", "vm4");
 
@@ -31,20 +30,14 @@ class EvacuationLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(true, 512, 512, 512);
-        lab.setLease(Lab.LONG_LEASE);
+    static void start(Clusters clusters) {
+        lab = clusters.shared();
         lab.addGuest("vm1", "node1", 32, 16);
         lab.addGuest("vm2", "node2", 32, 16);
         lab.addGuest("vm3", "node2", 32, 16);
         lab.addGuest("vm4", "node3", 32, 16);
         lab.awaitAllUp();
         Guests.assertCounting(lab, VMS);
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @AfterEach
@@ -56,6 +49,7 @@ class EvacuationLabTest {
     void aCriticalProbeEvacuatesItsNodeUntilItHasRecovered() {
         List<String> evacuated = Statuses.on(lab.status(), "node2");
         assertThat(evacuated).isNotEmpty();
+        List<OperationRecord> earlier = lab.operations();
         try (GuestWatch watch = lab.watchGuests()) {
             lab.node("node2").setProbe("2", "fan 3 has stopped");
             GetStatusResponse empty = lab.awaitStatus(
@@ -71,8 +65,12 @@ class EvacuationLabTest {
                             .contains("evacuating its " + evacuated.size() + " VMs")
                             .contains("probe lab is critical: fan 3 has stopped"));
             Guests.assertCounting(lab, VMS);
-            ReportVerification verification =
-                    ReportVerification.of(watch.finish(), evacuations(lab.operations()), Lab.TICK);
+            ReportVerification verification = ReportVerification.of(
+                    watch.finish(),
+                    evacuations(lab.operations()).stream()
+                            .filter(operation -> !earlier.contains(operation))
+                            .toList(),
+                    Lab.TICK);
             assertThat(verification.rows())
                     .hasSize(VMS.size())
                     .allSatisfy(row -> assertThat(row.faults()).as(row.vm()).isEmpty());

@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -10,45 +9,39 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** Three Debian hosts, each with its own name at 127.0.1.1, and the example configuration with only its names changed. */
-@Tag("laboratory")
-@Tag("slow")
+@WithClusters
+@ResourceLock("network namespaces")
 class ExampleConfigurationLabTest {
     private static final int HOSTS = 3;
     private static final int GRPC = 7443;
     private static final int HTTP = 7480;
 
-    @TempDir
     private Path root;
 
     @Test
-    void threeHostsFormACluster() throws IOException {
-        assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
+    void threeHostsFormACluster(Clusters clusters) throws IOException {
+        Clusters.assumeNamespaces();
+        root = clusters.folder();
         List<LabNode> nodes = new ArrayList<>();
-        try (LabNetwork network = LabNetwork.of(HOSTS)) {
-            try {
-                for (int id = 1; id <= HOSTS; id++) {
-                    LabNode node = new LabNode(root, withOwnData(network.site(id)), id, GRPC, HTTP, Map.of(), 1);
-                    nodes.add(node);
-                    Files.writeString(node.config(), example(id));
-                    node.startAgent();
-                }
+        LabNetwork network = clusters.closeLater(LabNetwork.of(HOSTS));
 
-                for (LabNode node : nodes) {
-                    await().atMost(Lab.LIMIT)
-                            .untilAsserted(() -> assertThat(
-                                            Command.run(root, Map.of(), List.of("status", "--agents", node.address()))
-                                                    .all())
-                                    .as(Files.readString(node.log()))
-                                    .containsPattern("(?s)3 of 3 answer.*node1 +Up.*node2 +Up.*node3 +Up"));
-                }
-            } finally {
-                nodes.forEach(LabNode::crash);
-            }
+        for (int id = 1; id <= HOSTS; id++) {
+            LabNode node = clusters.node(withOwnData(network.site(id)), id, GRPC, HTTP);
+            nodes.add(node);
+            Files.writeString(node.config(), example(id));
+            node.startAgent();
+        }
+
+        for (LabNode node : nodes) {
+            await().atMost(Lab.LIMIT)
+                    .untilAsserted(() -> assertThat(
+                                    Command.run(root, Map.of(), List.of("status", "--agents", node.address()))
+                                            .all())
+                            .containsPattern("(?s)3 of 3 answer.*node1 +Up.*node2 +Up.*node3 +Up"));
         }
     }
 

@@ -22,17 +22,15 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
  * Migrations that do not succeed. The guest counts on at the source, the reason is shown, and a drain goes on to another
  * target. A drain of node1 chooses node2 first, which has the most memory, then node3.
  */
-@Tag("laboratory")
+@WithClusters
 class FailedMigrationLabTest {
     private static final String VM = "vm1";
 
@@ -46,17 +44,12 @@ class FailedMigrationLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, NODE2_MIB, 128);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(1024, NODE2_MIB, 128);
         // Node2 is killed by a test: while there are two voters, both have to answer.
         lab.awaitVoters();
         lab.addGuest(VM, "node1", 48, 32);
         lab.addGuest(LARGE, "node2", 256, 1);
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     /** Every test finds its guest on node1 and every node in service. */
@@ -119,7 +112,7 @@ class FailedMigrationLabTest {
             assertThat(guest.isAlive()).as("the guest at the source").isTrue();
             Followed drain = following.join();
             assertThat(drain.end().getState())
-                    .as(() -> drain.end() + lab.logs())
+                    .as(drain.end()::toString)
                     .isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
             assertThat(drain.messages())
                     .anySatisfy(message -> assertThat(message).contains("node2"));
@@ -170,7 +163,7 @@ class FailedMigrationLabTest {
         assertThat(cancelled.code()).as(cancelled.all()).isZero();
         Followed drain = following.join();
         assertThat(drain.end().getState())
-                .as(() -> drain.end() + lab.logs())
+                .as(drain.end()::toString)
                 .isEqualTo(OperationState.OPERATION_STATE_COMPLETED);
         assertThat(drain.messages()).anySatisfy(message -> assertThat(message).contains("cancel"));
         assertThat(Statuses.vm(lab.status(), VM).getNode()).isEqualTo("node3");

@@ -25,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,11 +32,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** A Linux guest with a database and its client, while the guest, its storage or its network fails. */
-@Tag("laboratory")
+@WithClusters
 @Isolated("an emulated Linux needs a processor to itself")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 10, unit = TimeUnit.MINUTES)
@@ -53,18 +51,17 @@ class FailingLabTest {
     private long failedAt;
 
     @BeforeAll
-    void start(@TempDir Path root) throws Exception {
-        assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
+    void start(Clusters clusters) throws Exception {
         assumeTrue(
                 Files.exists(Path.of("/dev/fuse")) && Shell.succeeds("sh", "-c", "command -v bindfs"),
                 "it needs bindfs");
-        lab = DatabaseLab.start(
-                root,
-                Path.of("../deploy/guest/build"),
-                false,
-                Map.of("lease.duration", "15s", "health.storageWait", "20s", "health.emptyAfter", "10s"));
+        lab = clusters.database(
+                false, Map.of("lease.duration", "15s", "health.storageWait", "20s", "health.emptyAfter", "10s"));
         for (String node : lab.cluster().nodes()) {
-            paths.put(node, new SharePath(lab.cluster().node(node), root.resolve("disks")));
+            paths.put(
+                    node,
+                    clusters.closeLater(new SharePath(
+                            lab.cluster().node(node), clusters.folder().resolve("disks"))));
         }
         lab.move("node2", Optional.empty());
         var unused = lab.cluster()
@@ -73,7 +70,7 @@ class FailingLabTest {
                         .setVm(DatabaseLab.VM)
                         .putValues("resetAfter", "15s")
                         .build()));
-        client = DatabaseClient.start(lab.guest(DatabaseClient.PORT), Duration.ofMillis(50));
+        client = clusters.closeLater(DatabaseClient.start(lab.guest(DatabaseClient.PORT), Duration.ofMillis(50)));
     }
 
     @BeforeEach
@@ -98,13 +95,6 @@ class FailingLabTest {
         assertThat(client.tally().lost()).isZero();
     }
 
-    @AfterAll
-    void stop() {
-        paths.values().forEach(SharePath::close);
-        Optional.ofNullable(client).ifPresent(DatabaseClient::close);
-        Optional.ofNullable(lab).ifPresent(DatabaseLab::close);
-    }
-
     @Test
     void aKernelPanicIsToldAndTheGuestRestarts() throws Exception {
         type("echo c >/proc/sysrq-trigger");
@@ -116,6 +106,7 @@ class FailingLabTest {
     }
 
     @Test
+    @Tag("release")
     void aFrozenGuestIsReset() throws Exception {
         lab.cluster()
                 .awaitStatus(
@@ -144,6 +135,7 @@ class FailingLabTest {
     }
 
     @Test
+    @Tag("release")
     void aGuestKeepsItsMemoryWhileNobodyHasItsStorage() throws Exception {
         paths.values().forEach(SharePath::hang);
 
@@ -162,6 +154,7 @@ class FailingLabTest {
     }
 
     @Test
+    @Tag("release")
     void aHostWithSlowStorageIsEmptiedLive() throws Exception {
         paths.get(host).slow();
 

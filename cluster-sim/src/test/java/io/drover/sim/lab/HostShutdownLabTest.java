@@ -6,29 +6,22 @@ import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmState;
 import java.util.ArrayList;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a host's own shutdown scripts do, with real agents: the guests leave, live, and come back after the reboot. */
-@Tag("laboratory")
+@WithClusters
+@SharesCluster
 class HostShutdownLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
 
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
-        lab.setLease(Lab.LONG_LEASE);
+    static void start(Clusters clusters) {
+        lab = clusters.shared();
         VMS.forEach(vm -> lab.addGuest(vm, "node2", 48, 16));
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @BeforeEach

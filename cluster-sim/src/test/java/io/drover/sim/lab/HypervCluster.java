@@ -5,35 +5,47 @@ import static org.awaitility.Awaitility.await;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.sim.DroverSim;
+import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Set;
 import java.util.stream.Stream;
+import org.awaitility.core.ConditionTimeoutException;
+import org.awaitility.core.ThrowingRunnable;
 
 /**
  * Three nodes on emulated Hyper-V hosts, brought up and asked by the commands that people type. HV1 is the host of
  * node1.
  */
 final class HypervCluster implements AutoCloseable {
+    static final List<String> NODES = List.of("node1", "node2", "node3");
+    static final String FOLDER = "cluster";
+
+    private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final ObjectMapper JSON = new ObjectMapper();
 
     private final Path home;
     private final Path directory;
     private final Map<String, String> environment;
     private final Map<String, Process> restarted = new HashMap<>();
+    private final Set<ProcessHandle> started = new LinkedHashSet<>();
 
     /** The guards and servers that have outlived their agents, by node. */
     private final Map<String, List<ProcessHandle>> orphans = new HashMap<>();
@@ -45,11 +57,17 @@ final class HypervCluster implements AutoCloseable {
      */
     HypervCluster(Path home) throws IOException {
         this.home = home;
-        directory = home.resolve("cluster");
+        directory = home.resolve(FOLDER);
         Path program = Files.createDirectory(home.resolve("bin")).resolve("drover-sim");
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
-        // The class path is in the environment, for every process below the command.
-        Files.writeString(program, "#!/bin/sh\nexec '" + java + "' " + DroverSim.class.getName() + " \"$@\"\n");
+        Files.writeString(
+                program,
+                "#!/bin/sh\nCLASSPATH='%s' exec '%s' %s %s \"$@\"\n"
+                        .formatted(
+                                System.getProperty("java.class.path"),
+                                java,
+                                String.join(" ", JavaProcess.FLAGS),
+                                DroverSim.class.getName()));
         assertThat(program.toFile().setExecutable(true)).isTrue();
         environment = Map.of(
                 "PATH",
@@ -58,22 +76,8 @@ final class HypervCluster implements AutoCloseable {
                 "-Duser.home='" + home + "'");
     }
 
-    /**
-     * Brings it up, and waits until every node has the given lease. Under the default one, a busy machine delays the
-     * pause of an emulated guest for so long that the guard turns it off.
-     *
-     * @param lease at least {@link Lab#SHORT_LEASE}
-     * @param more further options of {@code drover local up}
-     */
-    void up(int vms, Duration lease, String... more) {
-        synchronized (Lab.STARTING) {
-            upWithDefaultLease(vms, more);
-            setLease(lease);
-        }
-    }
-
-    /** Brings it up for a test that has the machine to itself. */
-    void upWithDefaultLease(int vms, String... more) {
+    /** Starts the cluster, with further options of {@code drover local up}. */
+    void up(int vms, String... more) throws IOException {
         String hosts = List.of(more).contains("--witness") ? "2" : "3";
         List<String> arguments =
                 new ArrayList<>(List.of("local", "up", "--nodes", hosts, "--vms", Integer.toString(vms)));
@@ -82,9 +86,15 @@ final class HypervCluster implements AutoCloseable {
         arguments.addAll(List.of(more));
         Command.Result up = droverProcess(arguments.toArray(String[]::new));
         assertThat(up.code()).as(up.all()).isZero();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{pid,children}")) {
+            for (Path file : files) {
+                started.addAll(processesIn(file));
+            }
+        }
     }
 
-    private void setLease(Duration lease) {
+    /** Sets the lease, and waits until every node has it. */
+    void setLease(Duration lease) {
         Duration half = lease.dividedBy(2);
         Duration threeQuarters = lease.multipliedBy(3).dividedBy(4);
         succeeds(
@@ -96,7 +106,7 @@ final class HypervCluster implements AutoCloseable {
         await("leases of " + lease)
                 .atMost(Lab.LIMIT)
                 .ignoreException(NoSuchElementException.class)
-                .until(() -> Stream.of("node1", "node2", "node3")
+                .until(() -> NODES.stream()
                         .filter(node -> Files.exists(configOf(node)))
                         .allMatch(node -> leaseEnd(node).isAfter(Instant.now().plus(threeQuarters))));
     }
@@ -145,7 +155,8 @@ final class HypervCluster implements AutoCloseable {
 
     /** Asks for something at the emulated hosts' control, such as {@code power-off?host=hv1}. */
     void control(String request) throws IOException, InterruptedException {
-        URI where = URI.create(addresses().path("control").asText() + request);
+        URI where = URI.create(addresses().path("control").asText()
+                + request.replace("\\", "%5C").replace(" ", "%20"));
         HttpRequest post = HttpRequest.newBuilder(where)
                 .POST(HttpRequest.BodyPublishers.noBody())
                 .build();
@@ -184,6 +195,7 @@ final class HypervCluster implements AutoCloseable {
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve(node + ".log").toFile()));
         restarted.put(node, JavaProcess.start(agent));
+        started.add(agent(node));
     }
 
     /** Returns the process of a node's agent. */
@@ -191,9 +203,13 @@ final class HypervCluster implements AutoCloseable {
         if (restarted.containsKey(node)) {
             return restarted.get(node).toHandle();
         }
-        String written = Files.readString(directory.resolve(node + ".pid"));
-        return ProcessHandle.of(Long.parseLong(written.substring(0, written.indexOf(' '))))
-                .orElseThrow();
+        return processesIn(directory.resolve(node + ".pid")).get(0);
+    }
+
+    private static List<ProcessHandle> processesIn(Path file) throws IOException {
+        return Files.readAllLines(file).stream()
+                .flatMap(line -> ProcessHandle.of(Long.parseLong(line.substring(0, line.indexOf(' ')))).stream())
+                .toList();
     }
 
     /** Returns when a node's lease ends unless it is renewed. */
@@ -211,6 +227,7 @@ final class HypervCluster implements AutoCloseable {
         ProcessHandle agent = agent(node);
         orphans.computeIfAbsent(node, unused -> new ArrayList<>())
                 .addAll(agent.descendants().toList());
+        started.addAll(orphans.get(node));
         agent.destroyForcibly();
     }
 
@@ -230,18 +247,124 @@ final class HypervCluster implements AutoCloseable {
         control("power-off?host=" + node.replace("node", "hv"));
     }
 
+    static String hostOf(String node) {
+        return node.replace("node", "HV");
+    }
+
+    /** Makes a running VM on a node's host, with further parameters such as {@code &with=tpm}. */
+    void create(String vm, String node, String more) throws IOException, InterruptedException {
+        control("vm/create?vm=" + vm + "&host=" + hostOf(node) + more);
+    }
+
+    /** Like {@link #create}, and adds the VM to the cluster. */
+    void add(String vm, String node, String more) throws IOException, InterruptedException {
+        create(vm, node, more);
+        awaitUnclustered(vm, node);
+        run("vm add " + vm);
+        awaitRunning(vm, node);
+    }
+
+    /** Runs a command whose arguments have no spaces. */
+    Command.Result tryRun(String line) {
+        return drover(line.split(" ", -1));
+    }
+
+    /** Like {@link #tryRun}, for a command that must end with 0. Returns all that it printed. */
+    @CanIgnoreReturnValue
+    String run(String line) {
+        Command.Result result = tryRun(line);
+        assertThat(result.code()).as(() -> result.all() + story()).isZero();
+        return result.all();
+    }
+
+    String status() {
+        return tryRun("status").out();
+    }
+
+    String events(String vm) {
+        return run("events --vm " + vm);
+    }
+
+    /** Returns a field of a VM's status. */
+    String field(String vm, String name) throws IOException {
+        for (JsonNode each : vms()) {
+            if (each.path("name").asText().equals(vm)) {
+                return each.path(name).asText();
+            }
+        }
+        return "";
+    }
+
+    void awaitField(String vm, String name, String part) {
+        until(() -> assertThat(field(vm, name)).as(name + " of " + vm).containsIgnoringCase(part));
+    }
+
+    void awaitRunning(String vm, String node) {
+        until(() -> assertThat(field(vm, "state") + " on " + field(vm, "node"))
+                .as(vm)
+                .isEqualTo("Running on " + node));
+    }
+
+    void awaitStatus(String pattern) {
+        until(() -> assertThat(status()).containsPattern(pattern));
+    }
+
+    void awaitUnclustered(String vm, String node) {
+        until(() -> assertThat(tryRun("node show " + node + " -o json").out()).contains("\"" + vm + "\""));
+    }
+
+    void awaitAllUp() {
+        awaitStatus("(?s)3 of 3 answer.*nodes +3: 3 Up");
+    }
+
+    /** Waits until assertions hold, and fails with what the cluster says of itself. */
+    void until(ThrowingRunnable assertions) {
+        try {
+            await().atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .pollInterval(Duration.ofMillis(500))
+                    .untilAsserted(assertions);
+        } catch (ConditionTimeoutException e) {
+            throw new AssertionError(e.getMessage() + story(), e);
+        }
+    }
+
+    String story() {
+        return "\n" + status() + tryRun("events --limit 40").out();
+    }
+
+    /** Returns who has changed a VM and how, such as {@code CALLER RequestStateChange 2}. Leaves out the one change that every protected VM gets, of its recovery action. */
+    List<String> touches(String vm) throws IOException, InterruptedException {
+        return report("touches").stream()
+                .filter(line -> line.startsWith(vm + " "))
+                .map(line -> line.substring(vm.length() + 1))
+                .filter(line -> !line.equals("CALLER ModifySystemSettings 1"))
+                .toList();
+    }
+
+    /** Returns what a guest has done by its own account, such as {@code restarts 0 hosts HV1>HV2}. */
+    String truth(String vm) {
+        GuestTicks truth = truth();
+        assertThat(truth.doubles()).isEmpty();
+        String id = EmulatedHosts.spec(vm).id();
+        return "restarts " + truth.restarts(id) + " hosts " + String.join(">", truth.hosts(id));
+    }
+
+    void awaitTruth(String vm, String expected) {
+        until(() -> assertThat(truth(vm)).as(vm).isEqualTo(expected));
+    }
+
+    /** Kills all processes. {@code drover local down} would first wait for the guests of crashed nodes. */
     @Override
     public void close() {
-        // The command knows nothing of a restarted agent's children, and they outlive it.
-        List<ProcessHandle> unlisted = restarted.values().stream()
-                .flatMap(agent -> Stream.concat(Stream.of(agent.toHandle()), agent.descendants()))
-                .toList();
-        try {
-            Command.Result down = droverProcess("local", "down", "--directory", directory.toString());
-            assertThat(down.code()).as(down.all()).isZero();
-        } finally {
-            unlisted.forEach(ProcessHandle::destroyForcibly);
-            orphans.values().forEach(some -> some.forEach(ProcessHandle::destroyForcibly));
-        }
+        Waits.until("the processes of the cluster exit", LIMIT, () -> {
+            List<ProcessHandle> left = started.stream()
+                    .filter(process -> !LabNode.hasExited(process))
+                    .flatMap(process -> Stream.concat(Stream.of(process), process.descendants()))
+                    .toList();
+            started.addAll(left);
+            left.forEach(ProcessHandle::destroyForcibly);
+            return left.isEmpty();
+        });
     }
 }

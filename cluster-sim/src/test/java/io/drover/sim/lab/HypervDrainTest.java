@@ -9,53 +9,31 @@ import io.drover.sim.hyperv.Caller;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
 import java.net.URI;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 import org.w3c.dom.Element;
 
 /**
  * The drain of the quickstart, command for command, on emulated Hyper-V hosts. What became of the guests is read from what
  * they wrote to their own disks.
  */
-@Tag("laboratory")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
-@Tag("smoke")
+@WithClusters
 class HypervDrainTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final String DRAINED = "node1";
     private static final int VMS = 6;
 
-    @TempDir
-    private Path home;
-
     private HypervCluster cluster;
 
-    @BeforeEach
-    void putDroverSimOnThePath() throws IOException {
-        cluster = new HypervCluster(home);
-    }
-
-    @AfterEach
-    void takeDown() {
-        cluster.close();
-    }
-
     @Test
-    void allVmsOfADrainedHostArriveNoneRestartsAndTheyReturn() throws IOException {
+    void allVmsOfADrainedHostArriveNoneRestartsAndTheyReturn(Clusters clusters) throws IOException {
         // The hosts of the other tests speak English.
-        cluster.up(VMS, Lab.LONG_LEASE, "--locale", "ja-JP");
+        cluster = clusters.hyperv(VMS, Lab.LONG_LEASE, "--locale", "ja-JP");
         assertThat(captions()).as("the hosts' language").hasSize(2).containsOnly("仮想マシン");
         Map<String, String> before = places();
         assertThat(before).hasSize(VMS).containsValue(DRAINED);

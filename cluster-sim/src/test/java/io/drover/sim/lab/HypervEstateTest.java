@@ -4,26 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.sim.hyperv.storage.GuestTicks;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Three hosts that are in production, with eighty VMs of all kinds, come under care. */
-@Tag("laboratory")
-@Tag("slow")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@WithClusters
 class HypervEstateTest {
     /** The VMs that no other host could start, with a part of the reason. */
     private static final Map<String, String> UNPROTECTED = Map.of(
@@ -33,27 +21,22 @@ class HypervEstateTest {
             "local", "its host's own disks",
             "old", "cannot run configuration version 5.0");
 
-    private static Estate estate;
+    private HypervCluster cluster;
 
-    @BeforeAll
-    static void bringUp(@TempDir Path home) throws Exception {
-        estate = new Estate(home);
-        estate.control("host?host=hv3&windows=2019");
+    @BeforeEach
+    void bringUp(Clusters clusters) throws Exception {
+        cluster = clusters.hyperv();
+        cluster.control("host?host=hv3&windows=2019");
         for (String host : List.of("hv1", "hv2", "hv3")) {
-            estate.control("host?host=" + host + "&gpu=true&fibre-channel=true&keys-of=hv1");
+            cluster.control("host?host=" + host + "&gpu=true&fibre-channel=true&keys-of=hv1");
         }
         for (Map.Entry<String, String> vm : vms().entrySet()) {
-            estate.control("vm/create?vm=" + vm.getKey() + vm.getValue());
+            cluster.control("vm/create?vm=" + vm.getKey() + vm.getValue());
         }
-        estate.control("vm/copy?vm=plain-1&as=replica&to=hv3");
-        estate.control("vm/copy?vm=plain-1&as=test-replica&to=hv3");
-        estate.control("vm/backup?vm=plain-2&step=read");
-        estate.control("vm/report?vm=plain-3&item=FullyQualifiedDomainName&data=shop.corp.example");
-    }
-
-    @AfterAll
-    static void takeDown() {
-        estate.close();
+        cluster.control("vm/copy?vm=plain-1&as=replica&to=hv3");
+        cluster.control("vm/copy?vm=plain-1&as=test-replica&to=hv3");
+        cluster.control("vm/backup?vm=plain-2&step=read");
+        cluster.control("vm/report?vm=plain-3&item=FullyQualifiedDomainName&data=shop.corp.example");
     }
 
     private static Map<String, String> vms() {
@@ -79,60 +62,61 @@ class HypervEstateTest {
     }
 
     @Test
-    @Order(1)
-    void vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot() {
-        estate.awaitStatus("unclustered +on node2: .*dda");
+    void existingVmsAreDiscoveredAndAdded() throws Exception {
+        vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot();
+        aNameThatNoHostHasIsRefusedWithTheNearMiss();
+        twoCommandsBringAllUnderCareAndDisturbNoGuest();
+    }
 
-        Command.Result run = estate.drover("maintenance run --nodes node2 --command false");
+    private void vmsOutsideTheClusterAreShownAndStandInTheWayOfAReboot() {
+        cluster.awaitStatus("unclustered +on node2: .*dda");
+
+        Command.Result run = cluster.tryRun("maintenance run --nodes node2 --command false");
 
         assertThat(run.code()).as(run.all()).isOne();
         assertThat(run.all())
                 .contains("it is not in the cluster", "--leave-others")
                 .doesNotContain("running the command");
-        assertThat(estate.drover("node drain node2 --dry-run").all()).contains("dda", "it is not in the cluster");
+        assertThat(cluster.tryRun("node drain node2 --dry-run").all()).contains("dda", "it is not in the cluster");
     }
 
-    @Test
-    @Order(2)
-    void aNameThatNoHostHasIsRefusedWithTheNearMiss() {
-        Command.Result add = estate.drover("vm add tempalte --memory 1GiB");
+    private void aNameThatNoHostHasIsRefusedWithTheNearMiss() {
+        Command.Result add = cluster.tryRun("vm add tempalte --memory 1GiB");
 
         assertThat(add.code()).as(add.all()).isNotZero();
         assertThat(add.err()).contains("no host has a VM of that name", "template");
     }
 
-    @Test
-    @Order(3)
-    void twoCommandsBringAllUnderCareAndDisturbNoGuest() throws Exception {
+    private void twoCommandsBringAllUnderCareAndDisturbNoGuest() throws Exception {
         assertThat(vms()).hasSize(80);
         // A host's hardware and keys are read twice a minute.
-        estate.until(() -> assertThat(estate.succeeds("vm discover"))
+        cluster.until(() -> assertThat(cluster.run("vm discover"))
                 .containsPattern("old .*Moved")
                 .containsPattern("desktop-1 .*Protected")
                 .containsPattern("plain-3 .*shop.corp.example")
                 .containsPattern("plain-1 +node3 .*it is a replica"));
 
-        String added = estate.succeeds("vm add --all");
+        String added = cluster.run("vm add --all");
 
         UNPROTECTED.forEach((vm, why) -> assertThat(added).containsPattern("(?m)^" + vm + " +Added .*Moved .*" + why));
         assertThat(added).containsPattern("plain-1 +LeftOut .*replica");
-        estate.awaitStatus("vms +80: (79 Running, 1 Off|1 Off, 79 Running)");
-        for (JsonNode vm : estate.cluster.vms()) {
+        cluster.awaitStatus("vms +80: (79 Running, 1 Off|1 Off, 79 Running)");
+        for (JsonNode vm : cluster.vms()) {
             String name = vm.path("name").asText();
             assertThat(vm.path("care").asText())
                     .as(name)
                     .isEqualTo(UNPROTECTED.containsKey(name) ? "Moved" : "Protected");
         }
-        assertThat(estate.field("plain-3", "memory")).isEqualTo(Long.toString(4L << 30));
-        assertThat(estate.status()).doesNotContain("unclustered");
-        assertThat(estate.succeeds("vm add --all")).doesNotContain("Added");
-        assertThat(estate.cluster.report("touches"))
+        assertThat(cluster.field("plain-3", "memory")).isEqualTo(Long.toString(4L << 30));
+        assertThat(cluster.status()).doesNotContain("unclustered");
+        assertThat(cluster.run("vm add --all")).doesNotContain("Added");
+        assertThat(cluster.report("touches"))
                 .as("the only change is to the recovery action of protected VMs")
                 .isSubsetOf(vms().keySet().stream()
                         .filter(vm -> !UNPROTECTED.containsKey(vm))
                         .map(vm -> vm + " CALLER ModifySystemSettings 1")
                         .toList());
-        GuestTicks truth = estate.cluster.truth();
+        GuestTicks truth = cluster.truth();
         assertThat(truth.vms()).hasSize(79).allSatisfy(vm -> {
             assertThat(truth.restarts(vm)).isZero();
             assertThat(truth.hosts(vm)).hasSize(1);

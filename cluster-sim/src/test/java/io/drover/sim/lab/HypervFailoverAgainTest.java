@@ -3,21 +3,18 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Isolated;
 
 /** Two hosts with a witness fail in turn, in every way, and nobody gives a command. */
-@Tag("laboratory")
-@Tag("slow")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "it freezes processes with signals")
+@WithClusters
+@Tag("release")
+@Isolated("it measures time")
 class HypervFailoverAgainTest {
     private static final List<String> VMS = List.of("plain", "tpm", "backed-up");
 
@@ -29,28 +26,26 @@ class HypervFailoverAgainTest {
         UNABLE_TO_START
     }
 
-    private Estate estate;
+    private HypervCluster cluster;
     private List<ProcessHandle> frozen = List.of();
 
     @Test
     @Timeout(1140)
-    void theTenthFailoverWorksLikeTheFirst(@TempDir Path home) throws Exception {
-        try (Estate started = new Estate(home, Duration.ofSeconds(15), "--witness")) {
-            estate = started;
-            estate.succeeds("config set failover.quarantineAfter=0 health.storageWait=5s --yes");
-            estate.control("host?host=hv2&keys-of=hv1");
-            for (String vm : VMS) {
-                estate.add(vm, "node1", vm.equals("tpm") ? "&with=tpm" : "");
-                estate.succeeds("vm set " + vm + " care=protected maxRestarts=1 maxRelocates=10 --yes");
+    void theTenthFailoverWorksLikeTheFirst(Clusters clusters) throws Exception {
+        cluster = clusters.hyperv(0, Duration.ofSeconds(15), "--witness");
+        cluster.run("config set failover.quarantineAfter=0 health.storageWait=5s --yes");
+        cluster.control("host?host=hv2&keys-of=hv1");
+        for (String vm : VMS) {
+            cluster.add(vm, "node1", vm.equals("tpm") ? "&with=tpm" : "");
+            cluster.run("vm set " + vm + " care=protected maxRestarts=1 maxRelocates=10 --yes");
+        }
+        try {
+            // Five kinds and two hosts, so each host fails once in each way.
+            for (int round = 0; round < 10; round++) {
+                failOver(Failure.values()[round % Failure.values().length], 1 + round % 2, 2 - round % 2);
             }
-            try {
-                // Five kinds and two hosts, so each host fails once in each way.
-                for (int round = 0; round < 10; round++) {
-                    failOver(Failure.values()[round % Failure.values().length], 1 + round % 2, 2 - round % 2);
-                }
-            } finally {
-                thaw();
-            }
+        } finally {
+            thaw();
         }
     }
 
@@ -63,15 +58,15 @@ class HypervFailoverAgainTest {
 
     private void failOver(Failure failure, int from, int to) throws IOException, InterruptedException {
         String node = "node" + from;
-        String host = Estate.hostOf(node);
+        String host = HypervCluster.hostOf(node);
         awaitHealthy();
-        estate.control("vm/backup?vm=backed-up&step=read&host=" + host);
+        cluster.control("vm/backup?vm=backed-up&step=read&host=" + host);
 
         Instant failed = Instant.now();
         fail(failure, node, host);
         for (String vm : VMS) {
-            estate.until(() ->
-                    assertThat(estate.truth(vm)).as("%s after %s", vm, failure).endsWith("HV" + to));
+            cluster.until(() ->
+                    assertThat(cluster.truth(vm)).as("%s after %s", vm, failure).endsWith("HV" + to));
         }
         Instant returned = Instant.now();
         repair(failure, node, host);
@@ -81,30 +76,30 @@ class HypervFailoverAgainTest {
         System.out.printf(
                 "%s %s: all VMs ran after %d s, and the cluster was Healthy %d s after the return%n",
                 host, failure, Duration.between(failed, returned).toSeconds(), healing.toSeconds());
-        assertThat(healing).as(estate::story).isLessThan(Duration.ofMinutes(1));
-        assertThat(estate.cluster.report("truth")).noneMatch(line -> line.startsWith("LOST"));
+        assertThat(healing).as(cluster::story).isLessThan(Duration.ofMinutes(1));
+        assertThat(cluster.report("truth")).noneMatch(line -> line.startsWith("LOST"));
     }
 
     private void awaitHealthy() {
-        estate.until(() -> assertThat(estate.drover("validate").code()).isZero());
-        estate.until(() -> assertThat(estate.drover("status").code()).isZero());
+        cluster.until(() -> assertThat(cluster.tryRun("validate").code()).isZero());
+        cluster.until(() -> assertThat(cluster.tryRun("status").code()).isZero());
     }
 
     private void fail(Failure failure, String node, String host) throws IOException, InterruptedException {
         switch (failure) {
-            case DEAD -> estate.cluster.crash(node);
+            case DEAD -> cluster.crash(node);
             case CUT_OFF -> {
                 // Nobody hears its agent or its server. Its guard goes on.
-                frozen = estate.cluster.processes(node).stream()
+                frozen = cluster.processes(node).stream()
                         .filter(process -> !isGuard(process))
                         .toList();
                 Signals.send("STOP", frozen);
                 setShare(host, false);
             }
-            case WITHOUT_AGENT -> estate.cluster.killAgent(node);
+            case WITHOUT_AGENT -> cluster.killAgent(node);
             case WITHOUT_SHARE -> setShare(host, false);
             case UNABLE_TO_START -> {
-                estate.control("misbehave?name=start-fails&host=" + host);
+                cluster.control("misbehave?name=start-fails&host=" + host);
                 onAll("vm/crash?host=" + host);
             }
         }
@@ -116,7 +111,7 @@ class HypervFailoverAgainTest {
 
     private void repair(Failure failure, String node, String host) throws IOException, InterruptedException {
         switch (failure) {
-            case DEAD -> estate.cluster.revive(node);
+            case DEAD -> cluster.revive(node);
             case CUT_OFF -> {
                 setShare(host, true);
                 endBackup(host);
@@ -124,7 +119,7 @@ class HypervFailoverAgainTest {
             }
             case WITHOUT_AGENT -> {
                 endBackup(host);
-                estate.cluster.startAgent(node);
+                cluster.startAgent(node);
             }
             case WITHOUT_SHARE -> {
                 setShare(host, true);
@@ -132,26 +127,26 @@ class HypervFailoverAgainTest {
             }
             case UNABLE_TO_START -> {
                 // Nothing else would show that it is mended, so it would be distrusted for ten minutes.
-                estate.control("misbehave?name=start-fails&on=false&host=" + host);
-                estate.cluster.crash(node);
-                estate.cluster.revive(node);
+                cluster.control("misbehave?name=start-fails&on=false&host=" + host);
+                cluster.crash(node);
+                cluster.revive(node);
             }
         }
     }
 
     /** The backup program on a living host goes on to its end, and has that host merge its checkpoint. */
     private void endBackup(String host) throws IOException, InterruptedException {
-        estate.control("vm/backup?vm=backed-up&step=done&host=" + host);
+        cluster.control("vm/backup?vm=backed-up&step=done&host=" + host);
     }
 
     private void setShare(String host, boolean isThere) throws IOException, InterruptedException {
         onAll("vm/stall?host=" + host + "&on=" + !isThere);
-        estate.control("misbehave?name=storage-gone&host=" + host + "&on=" + !isThere);
+        cluster.control("misbehave?name=storage-gone&host=" + host + "&on=" + !isThere);
     }
 
     private void onAll(String request) throws IOException, InterruptedException {
         for (String vm : VMS) {
-            estate.control(request + "&vm=" + vm);
+            cluster.control(request + "&vm=" + vm);
         }
     }
 }

@@ -8,38 +8,22 @@ import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** VMs that end on one Hyper-V host, living or dead, and start on another, by whole agents and emulated hosts. */
-@Tag("laboratory")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
+@WithClusters
 class HypervHandOverTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
-
-    @TempDir
-    private Path home;
 
     private HypervCluster cluster;
 
     @BeforeEach
-    void bringUp() throws IOException {
-        cluster = new HypervCluster(home);
-        cluster.up(1, Lab.SHORT_LEASE);
-    }
-
-    @AfterEach
-    void takeDown() {
-        cluster.close();
+    void bringUp(Clusters clusters) throws IOException {
+        cluster = clusters.hyperv(1, Lab.SHORT_LEASE);
     }
 
     @Test

@@ -8,40 +8,24 @@ import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Set;
 import java.util.stream.Collectors;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Hosts that lie about a move, and whole agents that have to find out. */
-@Tag("laboratory")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
+@WithClusters
 class HypervLiesTest {
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final Duration QUIET = Duration.ofSeconds(3);
 
-    @TempDir
-    private Path home;
-
     private HypervCluster cluster;
 
     @BeforeEach
-    void bringUp() throws IOException {
-        cluster = new HypervCluster(home);
-        cluster.up(2, Lab.LONG_LEASE);
-    }
-
-    @AfterEach
-    void takeDown() {
-        cluster.close();
+    void bringUp(Clusters clusters) throws IOException {
+        cluster = clusters.hyperv(2, Lab.LONG_LEASE);
     }
 
     /** Both at once, as each takes as long as a target waits for what was handed over to it. */

@@ -9,52 +9,45 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** {@code drover host rehearse} with whole agents on emulated hosts. */
-@Tag("laboratory")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
+@WithClusters
 class HypervRehearsalTest {
     private static final ObjectMapper JSON = new ObjectMapper();
 
     @Test
-    void aRehearsalTellsWhatTheHostsDoAndLeavesNothing(@TempDir Path home) throws Exception {
-        try (HypervCluster cluster = new HypervCluster(home)) {
-            cluster.up(2, Lab.LONG_LEASE);
-            assertThat(outcomes(cluster)).containsExactly("Never", "Never", "Never");
-            refusals(cluster);
-            killedCommand(cluster, home);
+    void aRehearsalTellsWhatTheHostsDoAndLeavesNothing(Clusters clusters) throws Exception {
+        Path home = clusters.folder();
+        HypervCluster cluster = clusters.hyperv(2, Lab.LONG_LEASE);
+        assertThat(outcomes(cluster)).containsExactly("Never", "Never", "Never");
+        refusals(cluster);
+        killedCommand(cluster, home);
 
-            cluster.control("misbehave?host=hv2&on=true&name=guest-state-keeps-path");
-            Command.Result failed = cluster.drover("host", "rehearse", "node1", "node2", "--yes");
-            assertThat(failed.code()).as(failed.all()).isEqualTo(1);
-            assertThat(failed.out()).containsPattern("FAILED .* s  node2  takeover .*GuestStateDataRoot");
-            assertThat(outcomes(cluster)).containsExactly("Never", "Failed", "Never");
-            await("the warning")
-                    .atMost(Lab.LIMIT)
-                    .untilAsserted(
-                            () -> assertThat(cluster.drover("status").out()).contains("imports VMs in place"));
+        cluster.control("misbehave?host=hv2&on=true&name=guest-state-keeps-path");
+        Command.Result failed = cluster.drover("host", "rehearse", "node1", "node2", "--yes");
+        assertThat(failed.code()).as(failed.all()).isEqualTo(1);
+        assertThat(failed.out()).containsPattern("FAILED .* s  node2  takeover .*GuestStateDataRoot");
+        assertThat(outcomes(cluster)).containsExactly("Never", "Failed", "Never");
+        await("the warning")
+                .atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(cluster.drover("status").out()).contains("imports VMs in place"));
 
-            cluster.control("misbehave?host=hv2&on=false&name=guest-state-keeps-path");
-            cluster.succeeds("node", "drain", "node1", "--wait", "--yes");
-            Command.Result passed = cluster.succeeds(
-                    "host", "rehearse", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
-            assertThat(JSON.readTree(passed.out()).findValuesAsText("verdict")).containsOnly("Passed");
-            assertThat(outcomes(cluster)).containsExactly("Checkpoints", "Takeovers", "Never");
-            cluster.succeeds("node", "resume", "node1", "--yes");
+        cluster.control("misbehave?host=hv2&on=false&name=guest-state-keeps-path");
+        cluster.succeeds("node", "drain", "node1", "--wait", "--yes");
+        Command.Result passed = cluster.succeeds(
+                "host", "rehearse", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
+        assertThat(JSON.readTree(passed.out()).findValuesAsText("verdict")).containsOnly("Passed");
+        assertThat(outcomes(cluster)).containsExactly("Checkpoints", "Takeovers", "Never");
+        cluster.succeeds("node", "resume", "node1", "--yes");
 
-            await("a healthy cluster").atMost(Lab.LIMIT).untilAsserted(() -> cluster.succeeds("status"));
-            assertThat(cluster.succeeds("validate").out()).containsPattern("node2 +yes +\\d{4}-");
-            assertThat(cluster.succeeds("vm", "discover").out()).doesNotContain("rehearsal");
-            assertThat(folders(home)).isEmpty();
-            assertThat(cluster.truth().vms())
-                    .hasSize(2)
-                    .allMatch(vm -> cluster.truth().restarts(vm) == 0);
-        }
+        await("a healthy cluster").atMost(Lab.LIMIT).untilAsserted(() -> cluster.succeeds("status"));
+        assertThat(cluster.succeeds("validate").out()).containsPattern("node2 +yes +\\d{4}-");
+        assertThat(cluster.succeeds("vm", "discover").out()).doesNotContain("rehearsal");
+        assertThat(folders(home)).isEmpty();
+        assertThat(cluster.truth().vms())
+                .hasSize(2)
+                .allMatch(vm -> cluster.truth().restarts(vm) == 0);
     }
 
     private static void refusals(HypervCluster cluster) {

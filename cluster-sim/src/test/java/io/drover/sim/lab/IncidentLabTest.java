@@ -8,24 +8,16 @@ import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What an operator asks before and after the loss of a host. */
-@Tag("laboratory")
+@WithClusters
 class IncidentLabTest {
-    private Lab lab;
-
-    @AfterEach
-    void end() {
-        Lab.end(lab);
-    }
-
     @Test
-    void validateForetellsAFailoverThatIncidentTellsAndABundleKeeps(@TempDir Path folder) throws IOException {
-        lab = Lab.start(true, 512, 512, 512);
+    void validateForetellsAFailoverThatIncidentTellsAndABundleKeeps(@TempDir Path folder, Clusters clusters)
+            throws IOException {
+        Lab lab = clusters.lab(LabNode::setProbed, 512, 512, 512);
         lab.setLease(Lab.LONG_LEASE);
         String host = lab.status().getCoordinator();
         lab.addGuest("vm1", host, 32, 16);

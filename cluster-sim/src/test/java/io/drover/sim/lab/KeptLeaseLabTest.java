@@ -7,10 +7,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Agents and networks that are away for less than a lease, and coordination services for longer: no guest notices. */
-class KeptLeaseLabTest extends LeaseLab {
+@WithClusters
+class KeptLeaseLabTest {
+    private static final List<String> VMS = List.of("vm1", "vm2", "vm3");
+
     /** Of an agent or of the network, short enough that nobody is suspected. */
     private static final Duration INTERRUPTION = Duration.ofMillis(1500);
 
@@ -23,17 +27,29 @@ class KeptLeaseLabTest extends LeaseLab {
     /** Longer than a session with ZooKeeper lives. */
     private static final Duration AWAY = Duration.ofSeconds(8);
 
+    private static Lab lab;
+
     @BeforeAll
-    void lengthenLeases() {
+    static void start(Clusters clusters) {
+        lab = clusters.lab(LabNode::setProxied, 1024, 1024, 1024);
+        lab.awaitVoters();
         lab.setLease(Lab.LONG_LEASE);
         // A busy machine stretches an interruption past the default of 2 s.
         lab.setSetting("failover.suspectAfter", "10s");
+        lab.nodes().forEach(node -> lab.addGuest("vm" + node.number(), node.name(), 48, 16));
+    }
+
+    @BeforeEach
+    void repair() {
+        lab.setCut(false);
+        lab.reviveNodes();
+        lab.awaitReady(VMS);
     }
 
     @Test
     void agentThatHangsForLessThanItsLeaseHarmsNoGuest() throws InterruptedException {
-        String victim = victim();
-        List<Integer> boots = boots();
+        String victim = lab.nodeWithGuests();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).freezeAgent();
             TimeUnit.NANOSECONDS.sleep(INTERRUPTION.toNanos());
@@ -41,14 +57,14 @@ class KeptLeaseLabTest extends LeaseLab {
 
             awaitRenewals(AFTERWARDS);
             lab.awaitAllUp();
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertNobodyPaused(watch);
         }
     }
 
     @Test
     void cutOfTheNetworkThatIsShorterThanTheLeaseIsNoticedByNoGuest() throws InterruptedException {
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.setCut(true);
             TimeUnit.NANOSECONDS.sleep(INTERRUPTION.toNanos());
@@ -56,15 +72,15 @@ class KeptLeaseLabTest extends LeaseLab {
 
             awaitRenewals(AFTERWARDS);
             lab.awaitAllUp();
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertNobodyPaused(watch);
         }
     }
 
     @Test
     void guestsKeepRunningWithoutZooKeeperEvenIfAnAgentRestarts() {
-        String victim = victim();
-        List<Integer> boots = boots();
+        String victim = lab.nodeWithGuests();
+        List<Integer> boots = lab.boots(VMS);
         List<ProcessHandle> servers =
                 lab.nodes().stream().map(node -> node.zookeeper().orElseThrow()).toList();
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
@@ -77,7 +93,7 @@ class KeptLeaseLabTest extends LeaseLab {
             assertNobodyPaused(watch);
             Signals.send("CONT", servers);
             lab.awaitAllUp();
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             Guests.assertCounting(lab, VMS);
             assertThat(watch.faults()).isEmpty();
         }
@@ -85,13 +101,13 @@ class KeptLeaseLabTest extends LeaseLab {
 
     @Test
     void guestsRunOnWhenAllServersOfTheCoordinationServiceAreKilled() {
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.nodes().forEach(node -> node.zookeeper().ifPresent(ProcessHandle::destroyForcibly));
 
             awaitRenewals(AFTERWARDS);
             lab.awaitAllUp();
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertNobodyPaused(watch);
         }
     }

@@ -5,7 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
-import io.drover.coordination.ensemble.TestPorts;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.Event;
@@ -24,17 +23,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 
 /** A {@link LabCluster} on loopback in a folder of its own, with the command and what else tests ask of it. */
@@ -54,9 +47,6 @@ final class Lab implements AutoCloseable {
     /** A lease that ends when a test has it end and waits for that, and not because the machine is busy. */
     static final Duration SHORT_LEASE = Duration.ofSeconds(7);
 
-    /** Clusters start one at a time: nine starting JVMs are all that two processors can take. */
-    static final Object STARTING = new Object();
-
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(10);
 
     static {
@@ -70,94 +60,16 @@ final class Lab implements AutoCloseable {
     private final LabAgents agents;
     private final List<Command> commands = new ArrayList<>();
 
-    private Lab(Consumer<LabNode> prepare, long... memoryMiB) throws IOException {
-        LabCluster.Layout layout =
-                new LabCluster.Layout(LongStream.of(memoryMiB).boxed().toList(), memoryMiB.length, false, Set.of());
-        this.root = Files.createTempDirectory("drover-lab");
-        this.cluster = LabCluster.of(root, layout, TestPorts::of, prepare);
+    Lab(Path root, LabCluster cluster) {
+        this.root = root;
+        this.cluster = cluster;
         this.agents = cluster.agents();
-        Files.writeString(
-                clientFile(),
-                "agents: " + nodes().stream().map(LabNode::address).toList() + "\n");
-    }
-
-    /**
-     * Starts a cluster and waits until all its nodes are up.
-     *
-     * @param probed whether each node has a probe that reads {@link LabNode#probeFile()}
-     * @param memoryMiB what guests may have together, for each node; 0: a witness
-     */
-    static Lab start(boolean probed, long... memoryMiB) {
-        return start(Map.of(), probed ? LabNode::setProbed : node -> {}, memoryMiB);
-    }
-
-    /**
-     * Starts a cluster whose agents have these environment variables, and no initial settings, which old versions do
-     * not know.
-     */
-    static Lab start(Map<String, String> environment, long... memoryMiB) {
-        return start(environment, LabNode::setUsualLease, memoryMiB);
-    }
-
-    /**
-     * Starts a cluster whose agents speak to each other through proxies, and waits until all its nodes are up and vote.
-     *
-     * @param memoryMiB what guests may have together, for each node
-     */
-    static Lab startProxied(long... memoryMiB) {
-        Lab lab = start(Map.of(), LabNode::setProxied, memoryMiB);
-        lab.awaitVoters();
-        return lab;
-    }
-
-    /** Starts a cluster whose nodes each have a folder for disks that the others cannot reach. */
-    static Lab startWithLocalFolders(long... memoryMiB) {
-        return start(Map.of(), LabNode::setLocalFolder, memoryMiB);
-    }
-
-    /** Like {@link #startProxied}, with the lease of a new cluster and a second way between the agents. */
-    static Lab startWithTwoNetworks(long... memoryMiB) {
-        Lab lab = start(
-                Map.of(),
-                node -> {
-                    node.setProxied();
-                    node.setUsualLease();
-                    node.setSecondNetwork();
-                },
-                memoryMiB);
-        lab.awaitVoters();
-        return lab;
-    }
-
-    private static Lab start(Map<String, String> environment, Consumer<LabNode> prepare, long... memoryMiB) {
-        Lab lab = null;
         try {
-            lab = new Lab(prepare, memoryMiB);
-            synchronized (STARTING) {
-                lab.nodes().forEach(node -> node.startAgent(environment));
-                lab.awaitAllUp();
-            }
-            return lab;
+            Files.writeString(
+                    clientFile(),
+                    "agents: " + nodes().stream().map(LabNode::address).toList() + "\n");
         } catch (IOException e) {
-            close(lab);
             throw new UncheckedIOException(e);
-        } catch (RuntimeException | Error e) {
-            close(lab);
-            throw e;
-        }
-    }
-
-    private static void close(@Nullable Lab lab) {
-        if (lab != null) {
-            lab.close();
-        }
-    }
-
-    /** Ends a lab, if it came to be one, and fails if anything of it is left. */
-    static void end(@Nullable Lab lab) {
-        if (lab != null) {
-            lab.close();
-            assertThat(lab.processes()).as("processes of the lab").isEmpty();
         }
     }
 
@@ -238,20 +150,52 @@ final class Lab implements AutoCloseable {
     GetStatusResponse awaitStatus(String what, Predicate<GetStatusResponse> wanted) {
         GetStatusResponse[] last = {GetStatusResponse.getDefaultInstance()};
         try {
-            await(what).atMost(LIMIT).pollInterval(Duration.ofMillis(50)).until(() -> {
-                last[0] = tryStatus().orElse(last[0]);
-                return wanted.test(last[0]);
-            });
+            await(what)
+                    .atMost(LIMIT)
+                    .pollDelay(Duration.ofMillis(50))
+                    .pollInterval(Duration.ofMillis(200))
+                    .until(() -> {
+                        last[0] = tryStatus().orElse(last[0]);
+                        return wanted.test(last[0]);
+                    });
         } catch (org.awaitility.core.ConditionTimeoutException e) {
             throw new AssertionError(
-                    "not within " + LIMIT + ": " + what + "\n" + Statuses.summary(last[0]) + logs(), e);
+                    "not within " + LIMIT + ": " + what + "\n" + Statuses.summary(last[0]) + last[0].getProblemsList(),
+                    e);
         }
         return last[0];
     }
 
-    /** The last lines of all agents' logs. */
-    String logs() {
-        return cluster.logs();
+    /** Waits until every node is up and votes, and these guests count. */
+    void awaitReady(List<String> vms) {
+        awaitAllUp();
+        awaitVoters();
+        Guests.assertCounting(this, vms);
+    }
+
+    /** Returns a node with guests, preferably the coordinator. */
+    String nodeWithGuests() {
+        GetStatusResponse status = status();
+        return Statuses.on(status, status.getCoordinator()).isEmpty()
+                ? status.getVms(0).getNode()
+                : status.getCoordinator();
+    }
+
+    /** Returns how often each guest was started. */
+    List<Integer> boots(List<String> vms) {
+        return vms.stream().map(vm -> truth(vm).said().boots()).toList();
+    }
+
+    /** Resumes frozen agents and ZooKeeper servers, and starts the agents that have exited. */
+    void reviveNodes() {
+        for (LabNode node : nodes()) {
+            node.zookeeper().ifPresent(server -> Signals.send("CONT", List.of(server)));
+            if (node.agentRuns()) {
+                node.thawAgent();
+            } else {
+                node.startAgent();
+            }
+        }
     }
 
     /** Waits until every node votes. */
@@ -311,6 +255,27 @@ final class Lab implements AutoCloseable {
                         guest(name, memoryMiB), node, DesiredState.DESIRED_STATE_RUNNING, (long) workingSetMiB << 20));
     }
 
+    /** Turns a guest off and deletes all its files, so that its name can be used again. */
+    void removeGuest(String name) throws IOException {
+        succeeds("vm", "stop", name, "--off", "--wait", "--yes");
+        succeeds("vm", "remove", name, "--yes");
+        Files.delete(new GuestFiles(root).disk(name));
+        for (LabNode node : nodes()) {
+            Path folder = node.guests().resolve(name);
+            // The agent may be deleting some of these files too.
+            await("the removal of " + folder)
+                    .atMost(LIMIT)
+                    .pollDelay(Duration.ZERO)
+                    .ignoreExceptions()
+                    .untilAsserted(() -> {
+                        assertThat(node.guest(name)).isEmpty();
+                        if (Files.exists(folder)) {
+                            LabRunCommand.remove(folder);
+                        }
+                    });
+        }
+    }
+
     static VmSpec guest(String name, int memoryMiB) {
         return VmSpec.newBuilder()
                 .setName(name)
@@ -368,26 +333,9 @@ final class Lab implements AutoCloseable {
         return cluster.truth(vm);
     }
 
-    // The end.
-
+    /** Ends the commands that still run in the background. */
     @Override
     public void close() {
         commands.forEach(Command::close);
-        cluster.close();
-        if (Boolean.getBoolean("drover.lab.keep")) {
-            return;
-        }
-        try (Stream<Path> files = Files.walk(root)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.deleteIfExists(file);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-    }
-
-    /** Everything of the lab that lives. */
-    List<ProcessHandle> processes() {
-        return nodes().stream().flatMap(node -> node.processes().stream()).toList();
     }
 }

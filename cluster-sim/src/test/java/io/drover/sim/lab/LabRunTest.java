@@ -1,7 +1,6 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.sim.DroverSim;
 import java.io.PrintWriter;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 
 /** {@code drover-sim lab run} on real processes. */
-@Tag("laboratory")
+@WithClusters
 @ResourceLock("network namespaces")
 class LabRunTest {
     private static final Path SCENARIOS = Path.of("src", "test", "resources");
@@ -38,6 +37,7 @@ class LabRunTest {
     }
 
     @Test
+    @Tag("release")
     void vmOfAHostThatDiesStartsElsewhereOnce() {
         Run run = run(
                 "lab",
@@ -54,8 +54,7 @@ class LabRunTest {
 
     @Test
     void shortCutRestartsNobodyAndALongOneMovesTheVmOnce() {
-        assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
-        assertThat(LabSetup.namespaceHindrance()).as("why not").isEmpty();
+        Clusters.assumeNamespaces();
 
         Run run = run(
                 "lab", "run", "--dir", folder.toString(), scenario("cuts.yaml").toString());

@@ -12,28 +12,42 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Leases that end, since hosts die, agents hang and networks go away: a guest never executes twice, and nobody else
  * notices.
  */
-class LeaseLabTest extends LeaseLab {
+@WithClusters
+class LeaseLabTest {
+    private static final List<String> VMS = List.of("vm1", "vm2", "vm3");
+
+    private static Lab lab;
+
     @BeforeAll
-    void shortenLeases() {
+    static void start(Clusters clusters) {
+        lab = clusters.lab(LabNode::setProxied, 1024, 1024, 1024);
+        lab.awaitVoters();
         lab.setLease(Lab.SHORT_LEASE);
         // On a busy machine a guest takes longer to be held, and the guard ends those that are not held by then.
         lab.setSetting("lease.pauseBefore", "2s");
+        lab.nodes().forEach(node -> lab.addGuest("vm" + node.number(), node.name(), 48, 16));
+    }
+
+    @BeforeEach
+    void repair() {
+        lab.setCut(false);
+        lab.reviveNodes();
+        lab.awaitReady(VMS);
     }
 
     @Test
-    @Tag("smoke")
     void vmsOfAHostThatCrashedRunElsewhereOnceAndTheOthersDoNotNotice() {
         GetStatusResponse before = lab.status();
         String victim = before.getCoordinator();
         List<String> lost = Statuses.on(before, victim);
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).crash();
 
@@ -55,7 +69,7 @@ class LeaseLabTest extends LeaseLab {
 
     @Test
     void guestsOfAnAgentThatHangsAreHeldByTheGuardAndRunElsewhere() throws InterruptedException {
-        String victim = victim();
+        String victim = lab.nodeWithGuests();
         List<String> lost = Statuses.on(lab.status(), victim);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).freezeAgent();
@@ -82,9 +96,9 @@ class LeaseLabTest extends LeaseLab {
         lab.awaitStatus(
                 "the setting",
                 status -> status.getSettings().getLease().getKeepPaused().getSeconds() == 60);
-        String victim = victim();
+        String victim = lab.nodeWithGuests();
         List<String> held = Statuses.on(lab.status(), victim);
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         var unused = lab.ask(stub -> stub.disarm(
                 DisarmRequest.newBuilder().setContext(LabCluster.context()).build()));
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
@@ -98,7 +112,7 @@ class LeaseLabTest extends LeaseLab {
 
             lab.awaitAllUp();
             Guests.assertCounting(lab, VMS);
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
         } finally {
             lab.setSetting("lease.keepPaused", "");
@@ -110,7 +124,7 @@ class LeaseLabTest extends LeaseLab {
 
     @Test
     void cutOfTheWholeNetworkPausesGuestsAndNobodyIsRestarted() throws InterruptedException {
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.setCut(true);
             await("all leases end")
@@ -127,7 +141,7 @@ class LeaseLabTest extends LeaseLab {
 
             lab.awaitAllUp();
             Guests.assertCounting(lab, VMS);
-            assertThat(boots()).as(lab::logs).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
         }
     }

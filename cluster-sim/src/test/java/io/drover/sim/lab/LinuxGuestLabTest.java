@@ -2,7 +2,6 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.qemu.guests.GuestConsole;
@@ -34,14 +33,12 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -50,7 +47,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  * A Linux guest with a database, on hosts with their own networks and TLS, as its client and its own checks see it. With
  * {@code -Ddrover.endurance=true} it moves 200 times, 20 of them with its disk, and loses its host 20 times.
  */
-@Tag("laboratory")
+@WithClusters
 @Isolated("an emulated Linux needs a processor to itself")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 40, unit = TimeUnit.MINUTES)
@@ -70,15 +67,14 @@ class LinuxGuestLabTest {
     private int folders;
 
     @BeforeAll
-    void start(@TempDir Path folder) throws Exception {
-        assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
-        root = folder;
-        lab = DatabaseLab.start(
-                root,
-                Path.of("../deploy/guest/build"),
-                true,
-                Map.of("lease.duration", "8s", "failover.quarantineAfter", "0"));
+    void start(Clusters clusters) throws Exception {
+        root = clusters.folder();
+        lab = clusters.database(true, Map.of("lease.duration", "8s", "failover.quarantineAfter", "0"));
         client = DatabaseClient.start(lab.guest(DatabaseClient.PORT));
+        clusters.closeLater(() -> {
+            client.close();
+            System.out.println("the client saw " + client.tally());
+        });
         awaitAnswer();
     }
 
@@ -89,17 +85,6 @@ class LinuxGuestLabTest {
         assertGuestIsClean();
         assertOneCopy();
         set("migrationBandwidth", "");
-    }
-
-    @AfterAll
-    void stop() {
-        if (client != null) {
-            client.close();
-            System.out.println("the client saw " + client.tally());
-        }
-        if (lab != null) {
-            lab.close();
-        }
     }
 
     @Test
@@ -127,6 +112,7 @@ class LinuxGuestLabTest {
     }
 
     @Test
+    @Tag("release")
     void switchLearnsWhereASilentGuestIs() throws Exception {
         client.close();
         assertThat(client.tally().lost()).isZero();
@@ -215,6 +201,7 @@ class LinuxGuestLabTest {
 
     @ParameterizedTest
     @EnumSource(Mishap.class)
+    @Tag("release")
     void disturbedMoveOfADiskLeavesOneWholeCopy(Mishap mishap) throws Exception {
         int broken = client.tally().connectionsBroken();
         set("migrationBandwidth", SLOW);

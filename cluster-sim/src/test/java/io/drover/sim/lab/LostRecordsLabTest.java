@@ -3,39 +3,28 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** All data of the ZooKeeper servers is lost: the guests run on, and one command puts them back on record. */
-@Tag("laboratory")
+@WithClusters
 class LostRecordsLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
 
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(Map.of(), 1024, 1024, 1024);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(LabNode::setUsualLease, 1024, 1024, 1024);
         // The guests run on only if their leases outlast the restart of all agents and servers.
         lab.setLease(Duration.ofMinutes(1));
         lab.addGuest("vm1", "node1", 48, 8);
         lab.addGuest("vm2", "node2", 48, 8);
         lab.awaitAllUp();
         lab.awaitVoters();
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @Test
@@ -50,7 +39,7 @@ class LostRecordsLabTest {
         lab.nodes().parallelStream().forEach(LabNode::stopAgent);
         lab.node("node1").guest("crashes").orElseThrow().destroyForcibly();
         for (LabNode node : lab.nodes()) {
-            delete(lab.root().resolve(node.name()).resolve("zookeeper"));
+            LabRunCommand.remove(lab.root().resolve(node.name()).resolve("zookeeper"));
         }
         lab.nodesBut("node3").forEach(LabNode::startAgent);
 
@@ -76,13 +65,5 @@ class LostRecordsLabTest {
         assertThat(lab.drover("restore", backup).err()).contains("done: add vm1 without starting it");
         Guests.assertCounting(lab, VMS);
         Guests.assertUnharmed(lab, VMS);
-    }
-
-    private static void delete(Path folder) throws IOException {
-        try (Stream<Path> files = Files.walk(folder)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

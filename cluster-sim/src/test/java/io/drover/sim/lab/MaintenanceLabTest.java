@@ -8,30 +8,24 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** {@code drover maintenance}, {@code capacity} and {@code rack} on real agents and guests. */
-@Tag("laboratory")
+@WithClusters
+@SharesCluster
 class MaintenanceLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
 
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
-        lab.setLease(Lab.LONG_LEASE);
+    static void start(Clusters clusters) {
+        lab = clusters.shared();
         lab.addGuest("vm1", "node1", 32, 1);
         lab.addGuest("vm2", "node2", 32, 1);
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @BeforeEach
@@ -88,6 +82,7 @@ class MaintenanceLabTest {
     }
 
     @Test
+    @Tag("release")
     void runStopsAfterTooManyFailuresAndLeavesThoseHostsDrained() {
         Command.Result run = lab.drover(
                 "maintenance",

@@ -7,86 +7,99 @@ import io.drover.model.LeaseTerms;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.OffsetDateTime;
 import java.util.Comparator;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Isolated;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** By their own disks, all guests of a full Hyper-V host stand still before other hosts may start them. */
-@Tag("laboratory")
+@WithClusters
 @Isolated("it measures time")
-@Tag("slow")
 class ManyGuestsLabTest {
     /** A running guest writes to its disk several times within this time. */
     private static final Duration QUIET = Duration.ofSeconds(3);
 
-    @TempDir
-    private Path home;
+    private HypervCluster cluster;
+
+    @BeforeEach
+    void start(Clusters clusters) throws IOException {
+        cluster = clusters.hypervWithDefaultLease(0);
+    }
+
+    @Test
+    void whenItsAgentHangs() throws IOException, InterruptedException {
+        freezeAgent(fill(25));
+    }
 
     @ParameterizedTest
-    @ValueSource(ints = {25, 100, 200})
-    void whenItsAgentHangs(int guests) throws IOException, InterruptedException {
-        try (HypervCluster cluster = new HypervCluster(home)) {
-            List<String> vms = fill(cluster, guests);
-            List<ProcessHandle> agent = List.of(cluster.agent("node1"));
-            Signals.send("STOP", agent);
-            try {
-                Instant fenced = await("the fencing")
-                        .atMost(Lab.LIMIT)
-                        .until(() -> fencedAt(cluster), Optional::isPresent)
-                        .orElseThrow();
+    @ValueSource(ints = {100, 200})
+    @Tag("release")
+    void whenTheAgentOfALargeHostHangs(int guests) throws IOException, InterruptedException {
+        freezeAgent(fill(guests));
+    }
 
-                assertStoppedBefore(fenced, cluster, vms);
-            } finally {
-                Signals.send("CONT", agent);
-            }
-        }
+    @Test
+    void whenItIsCutOff() throws IOException, InterruptedException {
+        cutOff(fill(25));
+    }
+
+    @Test
+    @Tag("release")
+    void whenALargeHostIsCutOff() throws IOException, InterruptedException {
+        cutOff(fill(100));
+    }
+
+    private void freezeAgent(List<String> vms) throws IOException {
+        Instant frozen = Instant.now();
+        Signals.send("STOP", List.of(cluster.agent("node1")));
+        Instant fenced = await("the fencing")
+                .atMost(Lab.LIMIT)
+                .pollInterval(Duration.ofSeconds(1))
+                .until(() -> fencedAt().filter(frozen::isBefore), Optional::isPresent)
+                .orElseThrow();
+        assertStoppedBefore(fenced, vms);
     }
 
     /** The other agents are frozen, so the moment is computed: no proof comes sooner than the kill time after the lease. */
-    @ParameterizedTest
-    @ValueSource(ints = {25, 100})
-    void whenItIsCutOff(int guests) throws IOException, InterruptedException {
-        try (HypervCluster cluster = new HypervCluster(home)) {
-            List<String> vms = fill(cluster, guests);
-            List<ProcessHandle> others = List.of(cluster.agent("node2"), cluster.agent("node3"));
-            Signals.send("STOP", others);
-            try {
-                Instant proved = cluster.leaseEnd("node1").plus(LeaseTerms.UNSTORED.killTime());
-
-                assertStoppedBefore(proved, cluster, vms);
-            } finally {
-                Signals.send("CONT", others);
-            }
-        }
+    private void cutOff(List<String> vms) throws IOException {
+        Signals.send("STOP", List.of(cluster.agent("node2"), cluster.agent("node3")));
+        // A renewal that was answered just before the freeze may still extend the lease.
+        Duration half = LeaseTerms.DEFAULTS.duration().dividedBy(2);
+        Instant leaseEnd = await("half of the last lease has passed")
+                .atMost(Lab.LIMIT)
+                .ignoreException(NoSuchElementException.class)
+                .until(
+                        () -> cluster.leaseEnd("node1"),
+                        end -> end.isBefore(Instant.now().plus(half)));
+        assertStoppedBefore(leaseEnd.plus(LeaseTerms.UNSTORED.killTime()), vms);
     }
 
-    /** Starts a cluster with the default lease, and returns the guests that run on the first host. */
-    private static List<String> fill(HypervCluster cluster, int guests) throws IOException, InterruptedException {
-        cluster.upWithDefaultLease(0);
+    /** Creates protected guests on the first host, and returns them once they run. */
+    private List<String> fill(int guests) throws IOException, InterruptedException {
         for (int number = 1; number <= guests; number++) {
             cluster.control("vm/create?host=hv1&vm=vm" + number);
         }
         await(guests + " protected guests")
                 .atMost(Lab.LIMIT)
                 .pollInterval(Duration.ofSeconds(2))
-                .until(() -> addAll(cluster) == guests);
+                .until(() -> addAll() == guests);
         return await(guests + " guests on HV1")
                 .atMost(Lab.LIMIT)
                 .pollInterval(Duration.ofSeconds(1))
-                .until(() -> running(cluster), vms -> vms.size() == guests);
+                .until(() -> running(), vms -> vms.size() == guests);
     }
 
     /** Adds the VMs that the first host has seen by now, and returns how many its lease covers. */
-    private static long addAll(HypervCluster cluster) throws IOException {
+    private long addAll() throws IOException {
         cluster.drover("vm", "add", "--all", "--yes");
         return cluster.log("node1")
                 .lines()
@@ -94,7 +107,7 @@ class ManyGuestsLabTest {
                 .count();
     }
 
-    private static List<String> running(HypervCluster cluster) {
+    private List<String> running() {
         Instant lately = Instant.now().minus(QUIET);
         GuestTicks truth = cluster.truth();
         return truth.vms().stream()
@@ -110,7 +123,7 @@ class ManyGuestsLabTest {
                 .orElse(Instant.MIN);
     }
 
-    private static Optional<Instant> fencedAt(HypervCluster cluster) throws IOException {
+    private Optional<Instant> fencedAt() throws IOException {
         return (cluster.log("node2") + cluster.log("node3"))
                 .lines()
                 .filter(line -> line.contains("node1: is fenced"))
@@ -119,13 +132,11 @@ class ManyGuestsLabTest {
                 .max(Comparator.naturalOrder());
     }
 
-    private static void assertStoppedBefore(Instant moment, HypervCluster cluster, List<String> vms) {
-        await("no guest on HV1")
+    private void assertStoppedBefore(Instant moment, List<String> vms) {
+        // Reading all disks any sooner would take the processor from the host while it pauses its guests.
+        await("a guest that still runs has written")
                 .atMost(Lab.LIMIT)
-                .pollInterval(Duration.ofSeconds(1))
-                .untilAsserted(() -> assertThat(running(cluster))
-                        .as(cluster.log("node1/guard/server"))
-                        .isEmpty());
+                .until(() -> Instant.now().isAfter(moment.plus(QUIET)));
         GuestTicks truth = cluster.truth();
         assertThat(vms).allSatisfy(vm -> assertThat(lastTick(truth, vm)).as(vm).isBefore(moment));
         assertThat(truth.doubles()).isEmpty();

@@ -2,6 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -32,45 +33,35 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.Assumptions;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
-import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.parallel.Execution;
-import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/** One closed cluster, as PowerShell, Prometheus, a webhook and a syslog server see it. The last test wrecks it. */
-@Tag("laboratory")
-@Execution(ExecutionMode.SAME_THREAD)
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+/** One closed cluster, as PowerShell, Prometheus, a webhook and a syslog server see it. */
+@WithClusters
 class MonitoringLabTest {
     private static final Set<String> NODES = Set.of("node1", "node2", "node3");
 
     /** Each fault that the webhook has heard of, as "+kind/subject", or with "-" when it is over. */
-    private static final List<String> told = new CopyOnWriteArrayList<>();
+    private final List<String> told = new CopyOnWriteArrayList<>();
 
-    private static final AtomicInteger messages = new AtomicInteger();
+    private final AtomicInteger messages = new AtomicInteger();
 
-    @TempDir
-    private static Path root;
+    private Path root;
 
-    private static LabCluster lab;
-    private static LabPrometheus prometheus;
-    private static HttpServer webhook;
-    private static DatagramSocket syslog;
-    private static List<String> pages;
+    private LabCluster lab;
+    private LabPrometheus prometheus;
+    private HttpServer webhook;
+    private DatagramSocket syslog;
+    private List<String> pages;
 
-    @BeforeAll
-    static void start() throws IOException {
+    @BeforeEach
+    void start(Clusters clusters) throws IOException {
+        root = clusters.folder();
         startWebhook();
-        syslog = new DatagramSocket(0, InetAddress.getLoopbackAddress());
+        clusters.closeLater(() -> webhook.stop(0));
+        syslog = clusters.closeLater(new DatagramSocket(0, InetAddress.getLoopbackAddress()));
         syslog.setSoTimeout((int) Lab.LIMIT.toMillis());
-        lab = LabCluster.of(root, new LabCluster.Layout(List.of(256L, 256L, 256L), 3, false, Set.of()));
+        lab = clusters.configure(256, 256, 256);
         lab.requireTls(root);
         for (String node : NODES) {
             Path config = lab.node(node).config();
@@ -84,7 +75,7 @@ class MonitoringLabTest {
                       syslog: 127.0.0.1:%d
                     """.formatted(webhook.getAddress().getPort(), syslog.getLocalPort()));
         }
-        synchronized (Lab.STARTING) {
+        synchronized (Clusters.STARTING) {
             NODES.forEach(lab::powerOn);
             pages = lab.awaitAllWell(NODES).getNodesList().stream()
                     .map(NodeStatus::getHttpAddress)
@@ -101,13 +92,14 @@ class MonitoringLabTest {
                     "--out",
                     root.resolve(role + ".pem").toString());
         }
-        prometheus = new LabPrometheus(root.resolve("prometheus"), pages, root.resolve("viewer.pem"));
+        prometheus =
+                clusters.closeLater(new LabPrometheus(root.resolve("prometheus"), pages, root.resolve("viewer.pem")));
         lab.addGuest(Lab.guest("vm1", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
         lab.addGuest(Lab.guest("vm2", 16), "node1", DesiredState.DESIRED_STATE_RUNNING);
         lab.awaitAllWell(NODES);
     }
 
-    private static void startWebhook() throws IOException {
+    private void startWebhook() throws IOException {
         webhook = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
         webhook.createContext("/", exchange -> {
             JsonNode notice = new ObjectMapper().readTree(exchange.getRequestBody());
@@ -126,17 +118,8 @@ class MonitoringLabTest {
         return fault.get("kind").asText() + "/" + fault.get("subject").asText();
     }
 
-    @AfterAll
-    static void end() throws Exception {
-        for (AutoCloseable part : new AutoCloseable[] {prometheus, lab, syslog, () -> webhook.stop(0)}) {
-            if (part != null) {
-                part.close();
-            }
-        }
-    }
-
     @CanIgnoreReturnValue
-    private static String drover(String... arguments) {
+    private String drover(String... arguments) {
         Map<String, String> environment = Map.of(
                 "DROVER_CREDENTIALS", root.resolve("admin.pem").toString(),
                 "DROVER_AGENTS", lab.node("node3").address());
@@ -146,8 +129,19 @@ class MonitoringLabTest {
     }
 
     @Test
-    @Order(1)
-    void testMessageAndAuditArrive() throws IOException {
+    void monitoringToolsSeeTheClusterAndItsFaults() throws IOException, InterruptedException {
+        boolean hasPowerShell = Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
+                .anyMatch(folder -> Files.isExecutable(Path.of(folder, "pwsh")));
+        testMessageAndAuditArrive();
+        if (hasPowerShell) {
+            powerShellModuleOperatesTheCluster();
+        }
+        everyQueryOfTheDashboardAndEveryMetricOfTheRulesHasData();
+        eachFaultIsToldOnceWhoeverDies();
+        assumeTrue(hasPowerShell, "pwsh is not installed; the other steps have passed");
+    }
+
+    private void testMessageAndAuditArrive() throws IOException {
         assertThat(drover("notify", "test", lab.node("node1").config().toString())
                         .lines())
                 .containsExactly("hook: sent", "syslog: sent");
@@ -161,13 +155,7 @@ class MonitoringLabTest {
         assertThat(line).contains(" drover - audit - ", "actor=");
     }
 
-    @Test
-    @Order(2)
-    void powerShellModuleOperatesTheCluster() throws IOException, InterruptedException {
-        Assumptions.assumeTrue(
-                Stream.of(System.getenv("PATH").split(File.pathSeparator, -1))
-                        .anyMatch(folder -> Files.isExecutable(Path.of(folder, "pwsh"))),
-                "pwsh is not installed");
+    private void powerShellModuleOperatesTheCluster() throws IOException, InterruptedException {
         // A file of another cluster with the same name.
         TrialKeys.write("lab", AuthorityNames.LOCAL, List.of(), root.resolve("stranger.pem"), Instant.now());
         Path output = root.resolve("pwsh.log");
@@ -191,9 +179,7 @@ class MonitoringLabTest {
         }
     }
 
-    @Test
-    @Order(3)
-    void everyQueryOfTheDashboardAndEveryMetricOfTheRulesHasData() throws IOException {
+    private void everyQueryOfTheDashboardAndEveryMetricOfTheRulesHasData() throws IOException {
         drover("disarm", "--reason", "test", "-y");
         List<String> queries = new ArrayList<>(new ObjectMapper()
                 .readTree(Path.of("..", "deploy", "grafana", "drover.json").toFile())
@@ -219,9 +205,7 @@ class MonitoringLabTest {
         }
     }
 
-    @Test
-    @Order(4)
-    void eachFaultIsToldOnceWhoeverDies() {
+    private void eachFaultIsToldOnceWhoeverDies() {
         prometheus.close();
         drover("disarm", "--reason", "test", "-y");
         awaitTold("+disarmed/");
@@ -245,10 +229,10 @@ class MonitoringLabTest {
     }
 
     /** Waits until this is the last word on a fault, and is stored: a sender that dies sooner causes a duplicate. */
-    private static void awaitTold(String word) {
+    private void awaitTold(String word) {
         await().atMost(Lab.LIMIT).untilAsserted(() -> {
             assertThat(told.stream().filter(each -> each.endsWith(word.substring(1))))
-                    .as(() -> told + lab.logs())
+                    .as(told::toString)
                     .endsWith(word);
             long stored = 0;
             for (String node : NODES) {

@@ -1,7 +1,6 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.FailbackMode;
@@ -14,23 +13,17 @@ import io.drover.proto.v1.VmState;
 import java.io.IOException;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.time.Duration;
-import java.util.List;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /**
  * Hosts as Debian's installer leaves them, each with its own name at 127.0.1.1, and a configuration that names hosts and
  * nothing else: every server has to listen where the others look for it.
  */
-@Tag("laboratory")
+@WithClusters
 @Isolated("it measures time")
 class OwnNameLabTest {
     private static final Set<String> ALL = Set.of("node1", "node2", "node3");
@@ -40,29 +33,13 @@ class OwnNameLabTest {
 
     private static final Duration BACK = Duration.ofSeconds(7);
 
-    private static @Nullable LabCluster cluster;
+    private static LabCluster cluster;
 
     @BeforeAll
-    static void start(@TempDir Path folder) {
-        assumeTrue(Shell.run("id", "-u").strip().equals("0"), "network namespaces need root");
-        assertThat(LabSetup.namespaceHindrance()).as("why not").isEmpty();
-        cluster = LabCluster.of(folder, new LabCluster.Layout(List.of(512L, 512L, 512L), 3, true, Set.of()));
+    static void start(Clusters clusters) {
+        cluster = clusters.configureInNamespaces(512, 512, 512);
         ALL.forEach(cluster::powerOn);
         cluster.awaitAllWell(ALL);
-    }
-
-    @AfterAll
-    static void end() {
-        if (cluster != null) {
-            cluster.close();
-        }
-    }
-
-    private static LabCluster lab() {
-        if (cluster == null) {
-            throw new AssertionError("not started");
-        }
-        return cluster;
     }
 
     @Test
@@ -75,18 +52,18 @@ class OwnNameLabTest {
                 .setLiveMigratable(true)
                 .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
                 .build();
-        lab().addGuest(spec, "node1", DesiredState.DESIRED_STATE_RUNNING);
-        lab().awaitStatus("vm1 runs on node1", status -> runsOn(status, "node1"));
+        cluster.addGuest(spec, "node1", DesiredState.DESIRED_STATE_RUNNING);
+        cluster.awaitStatus("vm1 runs on node1", status -> runsOn(status, "node1"));
 
-        var unused = lab().ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
+        var unused = cluster.ask(stub -> stub.migrateVm(MigrateVmRequest.newBuilder()
                 .setContext(LabCluster.context())
                 .setVm("vm1")
                 .setTarget("node2")
                 .setKind(MoveKind.MOVE_KIND_LIVE)
                 .build()));
 
-        lab().awaitStatus("vm1 runs on node2", status -> runsOn(status, "node2"));
-        assertThat(lab().truth("vm1").said().boots()).isEqualTo(1);
+        cluster.awaitStatus("vm1 runs on node2", status -> runsOn(status, "node2"));
+        assertThat(cluster.truth("vm1").said().boots()).isEqualTo(1);
     }
 
     private static boolean runsOn(GetStatusResponse status, String node) {
@@ -96,13 +73,13 @@ class OwnNameLabTest {
 
     @Test
     void allIsWellSoonAfterTheNetworkIsBack() {
-        lab().plug("node3", false);
+        cluster.plug("node3", false);
         Waits.pass(OUTAGE);
-        lab().plug("node3", true);
+        cluster.plug("node3", true);
 
         long back = System.nanoTime();
-        lab().awaitAllWell(ALL);
-        Waits.until("the ZooKeeper server of node3 serves", LabCluster.LIMIT, () -> serves(lab().node("node3")));
+        cluster.awaitAllWell(ALL);
+        Waits.until("the ZooKeeper server of node3 serves", LabCluster.LIMIT, () -> serves(cluster.node("node3")));
         assertThat(Duration.ofNanos(System.nanoTime() - back)).isLessThan(BACK);
     }
 

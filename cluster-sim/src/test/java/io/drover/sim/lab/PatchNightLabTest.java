@@ -1,7 +1,6 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.StartMaintenanceRequest;
@@ -12,24 +11,19 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** Maintenance runs with reboots, as the clients of two Linux guests see them. One guest's disk is local. */
-@Tag("laboratory")
-@Tag("slow")
+@WithClusters
 @Isolated("emulated Linux guests need the processors to themselves")
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(value = 15, unit = TimeUnit.MINUTES)
@@ -43,26 +37,13 @@ class PatchNightLabTest {
     private DatabaseClient ofLocal;
 
     @BeforeAll
-    void start(@TempDir Path root) throws Exception {
-        assumeTrue(LabSetup.namespaceHindrance().isEmpty(), "network namespaces need root");
-        this.root = root;
-        lab = DatabaseLab.start(
-                root,
-                Path.of("../deploy/guest/build"),
-                false,
-                Map.of("lease.duration", "20s", "failover.quarantineAfter", "0"));
+    void start(Clusters clusters) throws Exception {
+        root = clusters.folder();
+        lab = clusters.database(false, Map.of("lease.duration", "20s", "failover.quarantineAfter", "0"));
         lab.addGuest(LOCAL, lab.buildGuest(host("node2").localFolder(), LOCAL_NUMBER), "node2");
-        ofShared = DatabaseClient.start(lab.guest(DatabaseClient.PORT));
-        ofLocal = DatabaseClient.start(lab.guest(LOCAL_NUMBER, DatabaseClient.PORT));
+        ofShared = clusters.closeLater(DatabaseClient.start(lab.guest(DatabaseClient.PORT)));
+        ofLocal = clusters.closeLater(DatabaseClient.start(lab.guest(LOCAL_NUMBER, DatabaseClient.PORT)));
         awaitAnswers();
-    }
-
-    @AfterAll
-    void stop() {
-        Stream.of(ofShared, ofLocal).filter(Objects::nonNull).forEach(DatabaseClient::close);
-        if (lab != null) {
-            lab.close();
-        }
     }
 
     @AfterEach
@@ -91,6 +72,7 @@ class PatchNightLabTest {
     }
 
     @Test
+    @Tag("release")
     void theRunWaitsForAHostThatDiesAndOnlyItsVmRestarts() throws Exception {
         if (!homes().get(0).equals("node1")) {
             lab.move("node1", Optional.empty());

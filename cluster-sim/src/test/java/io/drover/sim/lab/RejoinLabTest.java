@@ -19,13 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A node that is being fenced although it is well joins anew, in the same process, and its guests run on. */
-@Tag("laboratory")
+@WithClusters
+@SharesCluster
 class RejoinLabTest {
     private static final long SLOW_MIB_PER_SECOND = 8;
     private static final List<String> VMS = List.of("vm1", "vm2");
@@ -34,15 +33,9 @@ class RejoinLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 1024);
-        lab.setLease(Lab.LONG_LEASE);
+    static void start(Clusters clusters) {
+        lab = clusters.shared();
         VMS.forEach(vm -> lab.addGuest(vm, "node2", 48, 32));
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     @Test

@@ -15,54 +15,49 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Closes an open cluster as the manual says, one agent at a time, while a guest runs. */
-@Tag("laboratory")
-@Tag("slow")
+@WithClusters
+@Tag("release")
 class RollingTlsLabTest {
     @Test
-    void openClusterIsClosedWithoutRestartingAGuest() throws IOException {
-        try (Lab lab = Lab.start(false, 256, 256, 0)) {
-            lab.awaitVoters();
-            lab.setLease(Lab.LONG_LEASE);
-            lab.addGuest("vm1", "node1", 32, 1);
-            assertThat(lab.awaitAllUp().getOpenNodesCount()).isEqualTo(3);
-            Path authority = lab.root().resolve("authority.pem");
-            assertThat(lab.drover("certs", "init", "lab", "--out", authority.toString())
-                            .code())
-                    .isZero();
-            for (LabNode node : lab.nodes()) {
-                Files.copy(
-                        authority,
-                        Files.createDirectory(lab.root().resolve(node.name() + "/tls"))
-                                .resolve("authority.pem"));
-            }
-
-            for (TlsMode mode : TlsMode.values()) {
-                for (LabNode node : lab.nodes()) {
-                    node.writeConfig();
-                    Files.writeString(node.config(), "\ntls: {mode: " + mode + "}\n", StandardOpenOption.APPEND);
-                    node.stopAgent();
-                    node.startAgent();
-                    await(node + " with " + mode)
-                            .atMost(Lab.LIMIT)
-                            .pollInterval(Duration.ofMillis(500))
-                            .untilAsserted(() -> {
-                                assertThat(admin(lab, "node", "show", node.name())
-                                                .all())
-                                        .as(lab::logs)
-                                        .contains("tls:" + mode);
-                                assertThat(admin(lab, "status").all())
-                                        .as(lab::logs)
-                                        .contains("Healthy");
-                            });
-                }
-            }
-
-            assertThat(lab.tryStatus()).as("the answer to a plain caller").isEmpty();
-            assertThat(admin(lab, "status").out()).doesNotContain("open:");
-            Command.Result drain = admin(lab, "node", "drain", "node1", "--wait");
-            assertThat(drain.code()).as(drain.all()).isZero();
-            assertThat(lab.truth("vm1").said().boots()).isEqualTo(1);
+    void openClusterIsClosedWithoutRestartingAGuest(Clusters clusters) throws IOException {
+        Lab lab = clusters.lab(256, 256, 0);
+        lab.awaitVoters();
+        lab.setLease(Lab.LONG_LEASE);
+        lab.addGuest("vm1", "node1", 32, 1);
+        assertThat(lab.awaitAllUp().getOpenNodesCount()).isEqualTo(3);
+        Path authority = lab.root().resolve("authority.pem");
+        assertThat(lab.drover("certs", "init", "lab", "--out", authority.toString())
+                        .code())
+                .isZero();
+        for (LabNode node : lab.nodes()) {
+            Files.copy(
+                    authority,
+                    Files.createDirectory(lab.root().resolve(node.name() + "/tls"))
+                            .resolve("authority.pem"));
         }
+
+        for (TlsMode mode : TlsMode.values()) {
+            for (LabNode node : lab.nodes()) {
+                node.writeConfig();
+                Files.writeString(node.config(), "\ntls: {mode: " + mode + "}\n", StandardOpenOption.APPEND);
+                node.stopAgent();
+                node.startAgent();
+                await(node + " with " + mode)
+                        .atMost(Lab.LIMIT)
+                        .pollInterval(Duration.ofMillis(500))
+                        .untilAsserted(() -> {
+                            assertThat(admin(lab, "node", "show", node.name()).all())
+                                    .contains("tls:" + mode);
+                            assertThat(admin(lab, "status").all()).contains("Healthy");
+                        });
+            }
+        }
+
+        assertThat(lab.tryStatus()).as("the answer to a plain caller").isEmpty();
+        assertThat(admin(lab, "status").out()).doesNotContain("open:");
+        Command.Result drain = admin(lab, "node", "drain", "node1", "--wait");
+        assertThat(drain.code()).as(drain.all()).isZero();
+        assertThat(lab.truth("vm1").said().boots()).isEqualTo(1);
     }
 
     private static Command.Result admin(Lab lab, String... arguments) {

@@ -4,25 +4,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.LeaseTerms;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A new cluster whose hosts share two networks. */
-@Tag("laboratory")
+@WithClusters
 class SecondNetworkLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
 
     private Lab lab;
 
-    @AfterEach
-    void end() {
-        Lab.end(lab);
-    }
-
     @Test
-    void guestsRunOnWhileTheFirstNetworkIsDownForLongerThanALease() {
-        lab = Lab.startWithTwoNetworks(256, 256, 256);
+    void guestsRunOnWhileTheFirstNetworkIsDownForLongerThanALease(Clusters clusters) {
+        lab = clusters.lab(
+                node -> {
+                    node.setProxied();
+                    node.setUsualLease();
+                    node.setSecondNetwork();
+                },
+                256,
+                256,
+                256);
+        lab.awaitVoters();
         lab.addGuest("vm1", "node1", 48, 16);
         lab.addGuest("vm2", "node2", 48, 16);
         Guests.assertCounting(lab, VMS);

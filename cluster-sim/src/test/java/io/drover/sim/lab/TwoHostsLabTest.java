@@ -7,21 +7,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Two hosts without a witness or shared storage: both are needed for any decision. */
-@Tag("laboratory")
+@WithClusters
 class TwoHostsLabTest {
     private static Lab lab;
 
     /** The guest "fixed" cannot leave, and "files" has a local disk. */
     @BeforeAll
-    static void start() throws IOException {
-        lab = Lab.startWithLocalFolders(512, 512);
+    static void start(Clusters clusters) throws IOException {
+        lab = clusters.lab(LabNode::setLocalFolder, 512, 512);
         lab.setLease(Lab.LONG_LEASE);
         lab.setSetting("shutdownTimeout", "2s");
         lab.setSetting("failover.quarantineAfter", "0");
@@ -47,11 +45,6 @@ class TwoHostsLabTest {
         lab.awaitStatus(
                 "the disk is known to be local",
                 status -> !status.getVms(0).getObstacle().isEmpty());
-    }
-
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
     }
 
     private static long starts() {

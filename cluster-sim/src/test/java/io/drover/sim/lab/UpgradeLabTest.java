@@ -15,15 +15,13 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 
 /** Upgrades a cluster of an earlier release and downgrades it again, one agent at a time, while a guest is moving. */
-@Tag("laboratory")
+@WithClusters
 @EnabledIfSystemProperty(named = "drover.released", matches = ".+", disabledReason = "run by deploy/check-upgrade")
 class UpgradeLabTest {
     private static final Map<String, String> OLD = Map.of("CLASSPATH", System.getProperty("drover.released", ""));
@@ -33,8 +31,9 @@ class UpgradeLabTest {
     private Lab lab;
 
     @BeforeEach
-    void startOldCluster() {
-        lab = Lab.start(OLD, 512, 512, 512);
+    void startOldCluster(Clusters clusters) {
+        // Old releases do not know the initial settings that a short lease needs.
+        lab = clusters.lab(OLD, LabNode::setUsualLease, 512, 512, 512);
         lab.awaitVoters();
         // The first release announces no planned stop, so the lease must outlast a restart.
         lab.setLease(Duration.ofMinutes(1));
@@ -45,11 +44,6 @@ class UpgradeLabTest {
         succeeds(OLD, "config", "set", "failover.quarantineAfter=0", "migrationBandwidth=2MiB");
         succeeds(OLD, "rules", "add", "apart", "separate", "vm1", "vm2");
         succeeds(OLD, "vm", "add", "spare", "--memory", "32MiB", "--state", "off");
-    }
-
-    @AfterEach
-    void end() {
-        Lab.end(lab);
     }
 
     @Test
@@ -144,7 +138,7 @@ class UpgradeLabTest {
         environment.put("DROVER_CLIENT_CONFIG", lab.clientFile().toString());
         try (Command command = Command.start(lab.root(), environment, List.of(arguments))) {
             Command.Result result = command.result();
-            assertThat(result.code()).as(() -> result.all() + lab.logs()).isZero();
+            assertThat(result.code()).as(result.all()).isZero();
         }
     }
 }

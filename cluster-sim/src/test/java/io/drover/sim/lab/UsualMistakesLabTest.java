@@ -11,12 +11,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Somebody makes ten usual mistakes, and gets through each by typing what Drover's answer suggests. */
-@Tag("laboratory")
+@WithClusters
 class UsualMistakesLabTest {
     private static final Pattern SUGGESTION = Pattern.compile("drover ((?:node|vm|rules) [^;)'\\n]+)");
     private static final int REFUSED = 3;
@@ -52,7 +51,7 @@ class UsualMistakesLabTest {
     void answersGetThrough() throws IOException {
         try {
             String up;
-            synchronized (Lab.STARTING) {
+            synchronized (Clusters.STARTING) {
                 up = said(0, "local up --nodes 3 --hypervisor sim --base-port 0 -o json");
             }
             said(0, "config set lease.duration=" + Lab.LONG_LEASE.toSeconds() + "s");

@@ -7,108 +7,97 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeAll;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.DisabledOnOs;
-import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Drover beside a Windows failover cluster of the same three hosts. */
-@Tag("laboratory")
-@Tag("slow")
-@DisabledOnOs(value = OS.WINDOWS, disabledReason = "the launcher of drover-sim that is written here is a shell script")
-@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
+@WithClusters
 class WindowsClusterLabTest {
-    private static Estate estate;
+    private HypervCluster cluster;
 
-    @BeforeAll
-    static void bringUp(@TempDir Path home) throws Exception {
-        estate = new Estate(home);
-        estate.control("cluster?nodes=hv1,hv2,hv3");
+    @BeforeEach
+    void bringUp(Clusters clusters) throws Exception {
+        cluster = clusters.hyperv();
+        cluster.control("cluster?nodes=hv1,hv2,hv3");
         for (int i = 0; i < 6; i++) {
-            role("role-" + i, Estate.NODES.get(i % 3), "");
+            role("role-" + i, HypervCluster.NODES.get(i % 3), "");
         }
-        for (String node : Estate.NODES) {
-            estate.add("own-" + node, node, "");
+        for (String node : HypervCluster.NODES) {
+            cluster.add("own-" + node, node, "");
         }
     }
 
-    @AfterAll
-    static void takeDown() {
-        estate.close();
+    private void role(String vm, String node, String policy) throws Exception {
+        cluster.create(vm, node, "&folder=C:\\ClusterStorage\\Volume1\\" + vm);
+        cluster.control("cluster/role?vm=" + vm + "&name=Group of " + vm + policy);
     }
 
-    private static void role(String vm, String node, String policy) throws Exception {
-        estate.create(vm, node, "&folder=C:\\ClusterStorage\\Volume1\\" + vm);
-        estate.control("cluster/role?vm=" + vm + "&name=Group of " + vm + policy);
-    }
-
-    private static List<String> rolesOn(String node) throws Exception {
-        return estate.cluster.report("roles").stream()
-                .filter(line -> line.endsWith(" " + Estate.hostOf(node)))
+    private List<String> rolesOn(String node) throws Exception {
+        return cluster.report("roles").stream()
+                .filter(line -> line.endsWith(" " + HypervCluster.hostOf(node)))
                 .toList();
     }
 
-    private static void awaitWindowsNode(String node, String state) {
-        estate.awaitStatus("(?i)WINCLUSTER +node +" + Estate.hostOf(node) + " +" + state);
+    private void awaitWindowsNode(String node, String state) {
+        cluster.awaitStatus("(?i)WINCLUSTER +node +" + HypervCluster.hostOf(node) + " +" + state);
     }
 
     @AfterEach
     void droverHasTouchedNoRole() throws Exception {
-        assertThat(estate.cluster.report("touches")).noneMatch(line -> line.contains("CALLER_OF_ROLE"));
+        assertThat(cluster.report("touches")).noneMatch(line -> line.contains("CALLER_OF_ROLE"));
     }
 
     @Test
-    @Order(1)
-    void theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded() {
+    void rolesAreShownDrainedAndTakenOver(@TempDir Path folder) throws Exception {
+        theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded();
+        aDrainHasItDrainTheNodeAndAResumeBringsItsRolesBack();
+        aMaintenanceRunWorksOnlyOnANodeWithoutRoles(folder);
+        aRefusedCallFailsTheDrainWithItsCmdlet();
+        failingHealthEvacuatesItsRolesToo();
+        aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns();
+    }
+
+    private void theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded() {
         awaitWindowsNode("node3", "up");
-        estate.until(() -> assertThat(estate.status())
+        cluster.until(() -> assertThat(cluster.status())
                 .containsPattern("volume +C:\\\\ClusterStorage\\\\Volume1 +online")
                 .containsPattern("role +role-0 +online")
                 .containsPattern("role +role-4 +online")
                 .containsPattern("role +role-5 +online")
                 .doesNotContain("unclustered"));
 
-        assertThat(estate.drover("vm add role-0").all()).contains("only one manager", "--take-over");
-        assertThat(estate.succeeds("vm add --all"))
+        assertThat(cluster.tryRun("vm add role-0").all()).contains("only one manager", "--take-over");
+        assertThat(cluster.run("vm add --all"))
                 .containsPattern("role-0 +LeftOut")
                 .doesNotContain("Added");
-        estate.succeeds("vm add role-0 --care watched");
-        estate.awaitRunning("role-0", "node1");
+        cluster.run("vm add role-0 --care watched");
+        cluster.awaitRunning("role-0", "node1");
     }
 
-    @Test
-    @Order(2)
-    void aDrainHasItDrainTheNodeAndAResumeBringsItsRolesBack() throws Exception {
-        estate.succeeds("node drain node1 --wait");
+    private void aDrainHasItDrainTheNodeAndAResumeBringsItsRolesBack() throws Exception {
+        cluster.run("node drain node1 --wait");
 
         assertThat(rolesOn("node1")).isEmpty();
         awaitWindowsNode("node1", "drained");
-        estate.until(() -> assertThat(estate.field("role-0", "node")).isIn("node2", "node3"));
+        cluster.until(() -> assertThat(cluster.field("role-0", "node")).isIn("node2", "node3"));
 
-        estate.succeeds("node resume node1 --failback immediate --wait");
+        cluster.run("node resume node1 --failback immediate --wait");
 
         awaitWindowsNode("node1", "up");
-        estate.until(() -> assertThat(rolesOn("node1")).hasSize(2));
-        estate.awaitRunning("role-0", "node1");
-        assertThat(estate.truth("role-0")).matches("restarts 0 hosts HV1>HV.>HV1");
+        cluster.until(() -> assertThat(rolesOn("node1")).hasSize(2));
+        cluster.awaitRunning("role-0", "node1");
+        assertThat(cluster.truth("role-0")).matches("restarts 0 hosts HV1>HV.>HV1");
     }
 
-    @Test
-    @Order(3)
-    void aMaintenanceRunWorksOnlyOnANodeWithoutRoles(@TempDir Path folder) throws Exception {
+    private void aMaintenanceRunWorksOnlyOnANodeWithoutRoles(Path folder) throws Exception {
         String command = "cd '" + folder + "'; touch begun; until test -e done; do sleep 0.1; done";
-        try (Command run =
-                estate.cluster.start("maintenance", "run", "--nodes", "node2", "--command", command, "--yes")) {
+        try (Command run = cluster.start("maintenance", "run", "--nodes", "node2", "--command", command, "--yes")) {
             try {
-                estate.until(() -> assertThat(folder.resolve("begun")).exists());
+                cluster.until(() -> assertThat(folder.resolve("begun")).exists());
                 assertThat(rolesOn("node2")).isEmpty();
             } finally {
                 Files.createFile(folder.resolve("done"));
@@ -117,96 +106,91 @@ class WindowsClusterLabTest {
         }
 
         awaitWindowsNode("node2", "up");
-        estate.until(() -> assertThat(rolesOn("node2")).hasSize(2));
+        cluster.until(() -> assertThat(rolesOn("node2")).hasSize(2));
     }
 
-    @Test
-    @Order(4)
-    void aRefusedCallFailsTheDrainWithItsCmdlet() throws Exception {
-        estate.control("misbehave?name=cluster-refuses");
-        Command.Result drain = estate.drover("node drain node3 --wait");
-        estate.control("misbehave?name=cluster-refuses&on=false");
-        estate.succeeds("node resume node3 --failback immediate --wait");
+    private void aRefusedCallFailsTheDrainWithItsCmdlet() throws Exception {
+        cluster.control("misbehave?name=cluster-refuses");
+        Command.Result drain = cluster.tryRun("node drain node3 --wait");
+        cluster.control("misbehave?name=cluster-refuses&on=false");
+        cluster.run("node resume node3 --failback immediate --wait");
 
         assertThat(drain.code()).as(drain.all()).isNotZero();
         assertThat(drain.all()).contains("Suspend-ClusterNode -Name HV3 -Drain");
         assertThat(rolesOn("node3")).hasSize(2);
     }
 
-    @Test
-    @Order(5)
-    void failingHealthEvacuatesItsRolesToo() throws Exception {
-        estate.awaitRunning("own-node3", "node3");
+    private void failingHealthEvacuatesItsRolesToo() throws Exception {
+        cluster.awaitRunning("own-node3", "node3");
 
-        estate.control("misbehave?name=switches-failed&host=hv3");
+        cluster.control("misbehave?name=switches-failed&host=hv3");
         try {
             awaitWindowsNode("node3", "drained");
             assertThat(rolesOn("node3")).isEmpty();
         } finally {
-            estate.control("misbehave?name=switches-failed&host=hv3&on=false");
+            cluster.control("misbehave?name=switches-failed&host=hv3&on=false");
         }
 
         awaitWindowsNode("node3", "up");
     }
 
-    @Test
-    @Order(6)
-    void aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns() throws Exception {
+    private void aRoleIsTakenOverWithItsPoliciesAndHandedBackWhileItRuns() throws Exception {
         role("dc1", "node1", "&priority=3000&preferred=hv2,hv1&possible=hv1,hv2&apart=Domain Controllers");
         role("dc2", "node3", "&priority=1000&apart=Domain Controllers");
 
-        estate.awaitStatus("(?s)(role +dc. +online.*){2}");
-        estate.succeeds("vm add dc1 dc2 --take-over");
+        cluster.awaitStatus("(?s)(role +dc. +online.*){2}");
+        cluster.run("vm add dc1 dc2 --take-over");
 
-        estate.awaitField("dc1", "care", "Protected");
-        estate.awaitField("dc2", "care", "Protected");
-        assertThat(estate.cluster.report("roles")).noneMatch(line -> line.contains("dc"));
-        assertThat(estate.succeeds("vm show dc1"))
+        cluster.awaitField("dc1", "care", "Protected");
+        cluster.awaitField("dc2", "care", "Protected");
+        assertThat(cluster.report("roles")).noneMatch(line -> line.contains("dc"));
+        assertThat(cluster.run("vm show dc1"))
                 .containsPattern("priority +High")
                 .contains("preferredOwners=node2,node1", "possibleOwners=node1,node2");
-        assertThat(estate.field("dc2", "priority")).isEqualTo("Low");
-        assertThat(estate.succeeds("rules list")).containsPattern("apart-Domain-Controllers .*dc1, dc2");
-        estate.succeeds("vm migrate dc1 --to node2 --wait");
-        estate.awaitTruth("dc1", "restarts 0 hosts HV1>HV2");
+        assertThat(cluster.field("dc2", "priority")).isEqualTo("Low");
+        assertThat(cluster.run("rules list")).containsPattern("apart-Domain-Controllers .*dc1, dc2");
+        cluster.run("vm migrate dc1 --to node2 --wait");
+        cluster.awaitTruth("dc1", "restarts 0 hosts HV1>HV2");
 
-        estate.succeeds("rules remove apart-Domain-Controllers");
-        estate.succeeds("vm set dc2 care=watched");
-        estate.control("cluster/role?vm=dc2");
-        estate.succeeds("vm remove dc2");
+        cluster.run("rules remove apart-Domain-Controllers");
+        cluster.run("vm set dc2 care=watched");
+        cluster.control("cluster/role?vm=dc2");
+        cluster.run("vm remove dc2");
 
-        estate.awaitStatus("role +dc2 +online");
-        assertThat(estate.touches("dc2")).isEmpty();
-        assertThat(estate.truth("dc2")).isEqualTo("restarts 0 hosts HV3");
+        cluster.awaitStatus("role +dc2 +online");
+        assertThat(cluster.touches("dc2")).isEmpty();
+        assertThat(cluster.truth("dc2")).isEqualTo("restarts 0 hosts HV3");
     }
 
     /** The Windows cluster's day passes in three minutes. Drover keeps its own time, so the test may take longer. */
     @Test
-    @Order(7)
     @Timeout(value = 15, unit = TimeUnit.MINUTES)
+    @Tag("release")
     void inADayOfDrainsBalancingAndFailuresNoVmIsTouchedByBoth() throws Exception {
-        List<String> before = estate.cluster.report("touches");
-        estate.control("cluster?pace=480");
+        theStatusShowsItsNodesRolesAndVolumesAndRolesAreNotAdded();
+        List<String> before = cluster.report("touches");
+        cluster.control("cluster?pace=480");
 
         for (String node : List.of("node1", "node3")) {
-            estate.control("cluster/drain?host=hv2");
-            estate.until(() -> assertThat(rolesOn("node2")).isEmpty());
-            estate.control("cluster/resume?host=hv2");
+            cluster.control("cluster/drain?host=hv2");
+            cluster.until(() -> assertThat(rolesOn("node2")).isEmpty());
+            cluster.control("cluster/resume?host=hv2");
             awaitHalfHour(halfHour() + 3);
-            estate.succeeds("node drain " + node + " --wait");
-            estate.succeeds("node resume " + node + " --failback immediate --wait");
+            cluster.run("node drain " + node + " --wait");
+            cluster.run("node resume " + node + " --failback immediate --wait");
             awaitHalfHour(halfHour() + 2);
             fail(node);
         }
         awaitHalfHour(48);
 
-        List<String> touches = new ArrayList<>(estate.cluster.report("touches"));
+        List<String> touches = new ArrayList<>(cluster.report("touches"));
         touches.removeAll(before);
         assertThat(touches)
                 .anyMatch(line -> line.contains("CLUSTER failover"))
                 .anyMatch(line -> line.contains("CLUSTER move"))
                 .anyMatch(line -> line.contains("CALLER RealizePlannedSystem"));
         assertThat(touchedBy("CALLER", touches)).doesNotContainAnyElementsOf(touchedBy("CLUSTER", touches));
-        assertThat(estate.cluster.truth().doubles()).isEmpty();
+        assertThat(cluster.truth().doubles()).isEmpty();
     }
 
     private static List<String> touchedBy(String hand, List<String> touches) {
@@ -217,19 +201,19 @@ class WindowsClusterLabTest {
     }
 
     /** Returns how often the Windows cluster has balanced its nodes, if they needed it. */
-    private static int halfHour() throws Exception {
-        return Integer.parseInt(estate.cluster.report("roles").get(0).replaceAll("\\D", ""));
+    private int halfHour() throws Exception {
+        return Integer.parseInt(cluster.report("roles").get(0).replaceAll("\\D", ""));
     }
 
-    private static void awaitHalfHour(int number) {
-        estate.until(() -> assertThat(halfHour()).isGreaterThanOrEqualTo(number));
+    private void awaitHalfHour(int number) {
+        cluster.until(() -> assertThat(halfHour()).isGreaterThanOrEqualTo(number));
     }
 
-    private static void fail(String node) throws Exception {
-        estate.cluster.crash(node);
-        estate.until(() -> {
+    private void fail(String node) throws Exception {
+        cluster.crash(node);
+        cluster.until(() -> {
             assertThat(rolesOn(node)).isEmpty();
-            assertThat(estate.cluster.vms()).isNotEmpty().allSatisfy(vm -> {
+            assertThat(cluster.vms()).isNotEmpty().allSatisfy(vm -> {
                 assertThat(vm.path("state").asText())
                         .as(vm.path("name").asText())
                         .isEqualTo("Running");
@@ -238,7 +222,7 @@ class WindowsClusterLabTest {
                         .isNotEqualTo(node);
             });
         });
-        estate.cluster.revive(node);
-        estate.awaitAllUp();
+        cluster.revive(node);
+        cluster.awaitAllUp();
     }
 }

@@ -10,7 +10,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
@@ -18,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two nodes and a witness: any one of the three machines may die, and every guest runs, once. */
-@Tag("laboratory")
+@WithClusters
 class WitnessLabTest {
     private static final List<String> VMS = List.of("vm1", "vm2");
     private static final String WITNESS = "node3";
@@ -26,23 +25,16 @@ class WitnessLabTest {
     private static Lab lab;
 
     @BeforeAll
-    static void start() {
-        lab = Lab.start(false, 1024, 1024, 0);
+    static void start(Clusters clusters) {
+        lab = clusters.lab(1024, 1024, 0);
         lab.setLease(Lab.SHORT_LEASE);
         lab.addGuest("vm1", "node1", 48, 16);
         lab.addGuest("vm2", "node2", 48, 16);
     }
 
-    @AfterAll
-    static void end() {
-        Lab.end(lab);
-    }
-
     @BeforeEach
     void allIsWell() {
-        lab.awaitAllUp();
-        lab.awaitVoters();
-        Guests.assertCounting(lab, VMS);
+        lab.awaitReady(VMS);
     }
 
     @AfterEach
@@ -56,6 +48,7 @@ class WitnessLabTest {
     }
 
     @Test
+    @Tag("release")
     void guestsOfTheOtherHostRunOnTheCoordinators() {
         String coordinator = lab.status().getCoordinator();
         hostDies(lab.nodesBut(coordinator, WITNESS).get(0).name());
@@ -64,7 +57,7 @@ class WitnessLabTest {
     private static void hostDies(String victim) {
         GetStatusResponse before = lab.status();
         List<String> lost = Statuses.on(before, victim);
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(victim).crash();
 
@@ -79,7 +72,7 @@ class WitnessLabTest {
             assertThat(watch.faults()).isEmpty();
         }
         for (int i = 0; i < VMS.size(); i++) {
-            assertThat(boots().get(i))
+            assertThat(lab.boots(VMS).get(i))
                     .as("starts of %s", VMS.get(i))
                     .isEqualTo(boots.get(i) + (lost.contains(VMS.get(i)) ? 1 : 0));
         }
@@ -87,7 +80,7 @@ class WitnessLabTest {
 
     @Test
     void guestsDoNotNoticeThatTheWitnessDies() {
-        List<Integer> boots = boots();
+        List<Integer> boots = lab.boots(VMS);
         try (CopyWatch watch = new CopyWatch(lab, VMS)) {
             lab.node(WITNESS).crash();
 
@@ -95,7 +88,7 @@ class WitnessLabTest {
                     "the witness is known to be down",
                     status -> Statuses.node(status, WITNESS).getState() == NodeState.NODE_STATE_DOWN);
             Guests.assertCounting(lab, VMS);
-            assertThat(boots()).isEqualTo(boots);
+            assertThat(lab.boots(VMS)).isEqualTo(boots);
             assertThat(watch.faults()).isEmpty();
         }
     }
@@ -149,9 +142,5 @@ class WitnessLabTest {
         assertThat(started.code()).as(started.all()).isEqualTo(1);
         assertThat(started.all()).contains("the cluster knows node1 as a node that runs VMs");
         lab.awaitAllUp();
-    }
-
-    private static List<Integer> boots() {
-        return VMS.stream().map(vm -> lab.truth(vm).said().boots()).toList();
     }
 }

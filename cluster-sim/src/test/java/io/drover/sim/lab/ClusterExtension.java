@@ -1,0 +1,59 @@
+package io.drover.sim.lab;
+
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.ParameterContext;
+import org.junit.jupiter.api.extension.ParameterResolver;
+
+/**
+ * Injects {@link Clusters}, and attaches their logs to failures. JUnit closes them with their scope: the class for a
+ * parameter of a {@code @BeforeAll} method, otherwise the test.
+ */
+final class ClusterExtension implements ParameterResolver, BeforeAllCallback, AfterEachCallback, AfterAllCallback {
+    private static final ExtensionContext.Namespace NAMESPACE =
+            ExtensionContext.Namespace.create(ClusterExtension.class);
+
+    @Override
+    public boolean supportsParameter(ParameterContext parameter, ExtensionContext context) {
+        return parameter.getParameter().getType() == Clusters.class;
+    }
+
+    @Override
+    public Clusters resolveParameter(ParameterContext parameter, ExtensionContext context) {
+        ClusterPool pool = pool(context);
+        return context.getStore(NAMESPACE)
+                .getOrComputeIfAbsent(context.getUniqueId(), id -> new Clusters(pool), Clusters.class);
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        // An idle cluster would take processor time from this class.
+        if (!context.getRequiredTestClass().isAnnotationPresent(SharesCluster.class)) {
+            pool(context).close();
+        }
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        context.getExecutionException().ifPresent(failure -> report(failure, context));
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        context.getExecutionException().ifPresent(failure -> report(failure, context));
+    }
+
+    private static void report(Throwable failure, ExtensionContext scope) {
+        Clusters clusters = scope.getStore(NAMESPACE).get(scope.getUniqueId(), Clusters.class);
+        if (clusters != null) {
+            clusters.failed(failure);
+        }
+        scope.getParent().ifPresent(parent -> report(failure, parent));
+    }
+
+    private static ClusterPool pool(ExtensionContext context) {
+        return context.getRoot().getStore(NAMESPACE).getOrComputeIfAbsent(ClusterPool.class);
+    }
+}
