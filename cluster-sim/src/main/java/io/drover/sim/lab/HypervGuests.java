@@ -67,7 +67,8 @@ final class HypervGuests implements LabGuests {
                     root, new LabCluster.Layout(memory, plan.servers(), false, Set.of()), FreePorts::of, node -> {
                         node.setProbed();
                         if (!node.isWitness()) {
-                            node.setHypervisor(section(node.name(), memory.get(node.number() - 1), password));
+                            node.setHypervisor(
+                                    section(hosts, acts.hostOf(node.name()), memory.get(node.number() - 1), password));
                         }
                     });
         } catch (RuntimeException e) {
@@ -76,9 +77,8 @@ final class HypervGuests implements LabGuests {
         }
     }
 
-    /** All emulated hosts have one size, so a smaller node keeps the rest in reserve. */
-    private String section(String node, long memoryMib, Path password) {
-        String host = acts.hostOf(node);
+    /** Returns a node's hypervisor configuration. All emulated hosts have one size, so a smaller node keeps the rest in reserve. */
+    static String section(EmulatedHosts hosts, String host, long memoryMib, Path password) {
         return """
                 hypervisor:
                   type: hyperv
