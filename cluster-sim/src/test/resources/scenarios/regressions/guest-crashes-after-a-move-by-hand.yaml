@@ -10,8 +10,13 @@ vms:
   - {name: vm2, owner: node2}
 timeline:
   - {at: 20s, commitUpgrade: {}}
+  - at: 59s
+    ambush:
+      when: executes
+      then:
+        - {at: 1ms, crash: {vm: vm2}, process: {node: node2, action: freeze}}
+        - {at: 1.5s, process: {node: node2, action: thaw}}
   - {at: 60s, moveByHand: {vm: vm2, to: node1}}
-  - {at: 61s, crash: {vm: vm2}}
 until: 3m
 expect:
   vms:

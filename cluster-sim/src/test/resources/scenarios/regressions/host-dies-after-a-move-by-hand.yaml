@@ -11,8 +11,8 @@ vms:
   - {name: vm3, owner: node3}
 timeline:
   - {at: 20s, commitUpgrade: {}}
+  - {at: 59s, ambush: {when: executes, then: [{at: 1ms, power: {node: node1, on: false}}]}}
   - {at: 60s, moveByHand: {vm: vm2, to: node1}}
-  - {at: 63s, power: {node: node1, on: false}}
   - {at: 243s, power: {node: node1, on: true}}
 until: 6m
 expect:

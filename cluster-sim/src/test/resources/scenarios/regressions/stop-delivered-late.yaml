@@ -13,7 +13,8 @@ settings: {lease.duration: 30s, failover.suspectAfter: 25s}
 vms:
   - {name: vm1, memory: 1GiB, owner: node3}
 timeline:
-  - {at: 19s, freezeBeforeCall: {node: node3, for: 14.904s}}
+  # If node3 is the coordinator, the start waits for an election. The freeze must last over 10 s longer than that.
+  - {at: 19s, freezeBeforeCall: {node: node3, for: 21s}}
   - {at: 20s, stop: {vm: vm1, off: true}}
   - {at: 20.36s, start: {vm: vm1}}
 repairAt: 50s
