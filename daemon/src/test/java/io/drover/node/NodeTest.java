@@ -22,6 +22,7 @@ import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.LeaseState;
 import io.drover.model.LeaseTerms;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeHome;
@@ -33,6 +34,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.model.VoterSet;
+import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.VoterAccess;
@@ -47,6 +49,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -71,6 +74,7 @@ class NodeTest {
     private final TestDisk disk = new TestDisk();
     private boolean isListedAtJoin;
     private boolean isNextLookBroken;
+    private boolean isJoinHanging;
     private final EmptyHost host = new EmptyHost(MEMORY) {
         @Override
         public CompletionStage<List<GuestStatus>> look() {
@@ -86,6 +90,8 @@ class NodeTest {
     private Path folder;
 
     private LocalVoter localVoter;
+    private GuardPage page;
+    private LeaseKeeper keeper;
     private Node node;
 
     @BeforeEach
@@ -95,21 +101,25 @@ class NodeTest {
         localVoter = new LocalVoter(SELF, LeaseTerms.UNSTORED, disk.voter(), disk, loop::nanos);
         assertThat(localVoter.open()).isCompleted();
         assertThat(localVoter.announce(VOTERS, Map.of(), 1)).isCompleted();
+        page = DeadlineFile.open(folder.resolve("deadlines"), new BootMark(5L << 40));
+        startAgent(dataFolder("first"));
+        loop.pass(Duration.ofSeconds(5));
+        assertThat(node.isAtRest()).isTrue();
+    }
+
+    /** Returns an unused data folder, always on the same host. */
+    private static Folder dataFolder(String id) {
+        return new Folder(id, new TreeSet<>(List.of("3cecef0012ab")), false, 0, Optional.empty(), "", Optional.empty());
+    }
+
+    private void startAgent(Folder data) {
         VoterAccess access = new VoterAccess(SELF, localVoter, new Alone(), Map.of());
         NodeObserver observer = new NodeObserver() {};
-        LeaseKeeper keeper = new LeaseKeeper(
-                loop,
-                localVoter,
-                access,
-                DeadlineFile.open(folder.resolve("deadlines"), new BootMark(5L << 40)),
-                disk,
-                Disk.LeaseRecord.NOTHING,
-                log,
-                observer,
-                () -> 0);
+        keeper =
+                new LeaseKeeper(loop, localVoter, access, page, disk, Disk.LeaseRecord.NOTHING, log, observer, () -> 0);
         keeper.start(NodeHome.UNKNOWN);
         node = new Node(
-                new Identity(SELF, false, true, "a:7400", "a:7480", "1", 0),
+                new Identity(SELF, false, true, "a:7400", "a:7480", "1", 0, data, Optional.empty()),
                 new NodePorts(
                         loop,
                         new Place(),
@@ -129,8 +139,6 @@ class NodeTest {
                     throw new AssertionError(why);
                 });
         loop.execute(node::start);
-        loop.pass(Duration.ofSeconds(5));
-        assertThat(node.isAtRest()).isTrue();
     }
 
     private void give() {
@@ -192,6 +200,36 @@ class NodeTest {
         assertThat(node.incarnation()).as("0.5 s, 1 s, 2 s and so on").isBetween(6L, 9L);
     }
 
+    @Test
+    void anAgentWithANewDataFolderRenewsItsHostsLeaseWhileItsJoinHangs() {
+        long incarnation = node.incarnation();
+        loop.end();
+        isJoinHanging = true;
+
+        startAgent(dataFolder("second"));
+        loop.pass(LeaseTerms.UNSTORED.duration().multipliedBy(2));
+
+        assertThat(node.isMember()).isFalse();
+        assertThat(keeper.state(incarnation)).isEqualTo(LeaseState.HELD);
+    }
+
+    /** It needs the records to renew the lease, which is running out in the meantime. */
+    @Test
+    void anAgentWithANewDataFolderRetriesFailedReadsQuickly() {
+        long incarnation = node.incarnation();
+        loop.end();
+        isJoinHanging = true;
+        records.setUnreadable(path -> true);
+        startAgent(dataFolder("second"));
+        loop.pass(Duration.ofMillis(250));
+        assertThat(keeper.incarnation()).isZero();
+
+        records.setUnreadable(path -> false);
+        loop.pass(Duration.ofMillis(250));
+
+        assertThat(keeper.state(incarnation)).isEqualTo(LeaseState.HELD);
+    }
+
     /** The coordination service, of which nobody becomes the leader. */
     private final class Place implements Coordination, Membership, Election {
         @Override
@@ -222,6 +260,9 @@ class NodeTest {
         @Override
         public CompletionStage<NodeRecord> join(
                 Candidate candidate, LongFunction<LiveNode> announcement, Membership.Listener listener) {
+            if (isJoinHanging) {
+                return new CompletableFuture<>();
+            }
             isListedAtJoin |=
                     node.incarnation() == 0 && disk.protectedGuests().equals(Optional.of(ProtectedGuests.NONE));
             NodeRecord before =

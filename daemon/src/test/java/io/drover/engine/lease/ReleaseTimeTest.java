@@ -169,4 +169,15 @@ class ReleaseTimeTest {
         holder.granted(VOTER, 0, holder.wanted());
         assertThat(Duration.ofNanos(holder.pausesAt())).isGreaterThan(Duration.ofSeconds(11));
     }
+
+    /** Riding out half a blip of the new terms would use up the time that the host needs to pause its guests. */
+    @Test
+    void aSlowHostPausesEarlyOnAPromiseFromBeforeTheLeaseWasLengthened() {
+        LeaseHolder holder = new LeaseHolder(1, LeaseTerms.DEFAULTS, VoterSet.NONE.with(VOTER));
+        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(2), Duration.ZERO));
+
+        holder.granted(VOTER, 0, Duration.ofMillis(3500));
+
+        assertThat(Duration.ofNanos(holder.endsAt() - holder.pausesAt())).isGreaterThan(Duration.ofSeconds(2));
+    }
 }

@@ -5,8 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.disk.BootMark;
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.LeaseState;
+import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.RenewalNote;
 import io.drover.model.VmId;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
@@ -47,6 +49,19 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         second.joined(5);
         assertThat(second.incarnation()).isEqualTo(5);
         assertThat(second.state(5)).isEqualTo(LeaseState.HELD);
+    }
+
+    /** Its join may be stored but unanswered. The coordinator must still count these renewals as signs of life. */
+    @Test
+    void aRestartedAgentTellsTheVotersWhereItIsJoiningFrom() throws Exception {
+        held(4);
+        restart(BOOT);
+        requests.clear();
+
+        keeper();
+        loop.pass(TERMS.duration());
+
+        assertThat(requests).extracting(VoterCalls.Request::note).containsOnly(RenewalNote.joining(NodeHome.UNKNOWN));
     }
 
     @Test
