@@ -1,0 +1,2 @@
+// Keep the version in package.json equal to that of the WebJar in daemon/pom.xml.
+export { default } from "uplot";
