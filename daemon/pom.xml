@@ -300,5 +300,73 @@
         </plugins>
       </build>
     </profile>
+    <profile>
+      <!-- Creates target/drover-VERSION-windows.zip in the root of the checkout, with a Java runtime. -->
+      <id>windows-zip</id>
+      <properties>
+        <!-- On other systems, set it to an unpacked Windows JDK of the same version as Maven's. -->
+        <windows.jdk>${java.home}</windows.jdk>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-dependency-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>procrun</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>copy</goal>
+                </goals>
+                <configuration>
+                  <!-- The service wrapper. deploy/java/Packager.java names the version too, with its checksum. -->
+                  <artifact>commons-daemon:commons-daemon:1.5.1:zip:bin-windows</artifact>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>exec-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>windows-runtime</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <arguments>
+                    <argument>deploy/java/Packager.java</argument>
+                    <argument>windows-runtime</argument>
+                    <argument>${windows.jdk}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>windows-zip</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <workingDirectory>${project.basedir}/..</workingDirectory>
+                  <arguments>
+                    <argument>deploy/java/Packager.java</argument>
+                    <argument>windows-zip</argument>
+                    <argument>target</argument>
+                    <argument>daemon/target/windows-runtime</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>
