@@ -55,7 +55,7 @@ record PlantedMistake(String what, String type, String text, String replacement)
     }
 
     private Path file() {
-        return Path.of("..", type.startsWith("sim.") ? "cluster-sim" : "daemon", "src/main/java")
+        return Path.of("..", "daemon/src/main/java")
                 .resolve((OURS + type).replace('.', '/') + ".java");
     }
 
