@@ -105,7 +105,7 @@ final class ActionResults {
             reads.read(vm);
         }
         if (action != null && action.kind() == PendingAction.Kind.START) {
-            vm.stay().takeover.end();
+            vm.stay().copy = null;
         } else if (action != null && action.kind() == PendingAction.Kind.RETIRE) {
             vm.retirement.tried(core.now);
         }

@@ -46,7 +46,7 @@ final class AilingGuests {
             return Optional.of(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
         }
         if (isWanted && core.now.isBefore(vm.retries.diskTryAt())) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.retries.diskTryAt());
+            vm.evaluateBy(vm.retries.diskTryAt());
             return Optional.empty();
         }
         return isWanted ? Optional.of(new Duty.TryDisks()) : Optional.empty();

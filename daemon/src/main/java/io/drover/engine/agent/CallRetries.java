@@ -11,19 +11,19 @@ final class CallRetries {
     /** A copy that must not run may be running beside the real guest, so the first retries come at once. */
     private static final BackOff COPY = new BackOff(Duration.ofMillis(50), Duration.ofSeconds(2));
 
-    private int diskTries;
-    private Instant diskTryAt = Instant.MIN;
+    private final Repetition diskTries = new Repetition(DISKS);
     private int copyTries;
 
     /** Notes that a stalled guest tries its disks. Tries that follow each other closely come more and more slowly. */
     void triesDisks(Instant now) {
-        boolean isAnew = diskTryAt.isBefore(now.minus(DISKS.longest()));
-        diskTries = isAnew ? 1 : diskTries + 1;
-        diskTryAt = now.plus(DISKS.after(diskTries));
+        if (diskTries.dueAt().isBefore(now.minus(DISKS.longest()))) {
+            diskTries.reset();
+        }
+        diskTries.tried(now);
     }
 
     Instant diskTryAt() {
-        return diskTryAt;
+        return diskTries.dueAt();
     }
 
     /** Notes that a copy could not be turned off, and returns the pause before the next try. */

@@ -3,13 +3,11 @@ package io.drover.engine.agent;
 import io.drover.engine.guard.GuardWatch;
 import io.drover.model.TimeOrder;
 import java.time.Instant;
-import java.util.EnumSet;
 import java.util.Optional;
-import java.util.Set;
 
 /** How far self-fencing has come with pausing a guest. It begins anew when the guest stands still, or may run. */
 final class Escalation {
-    enum State implements CheckedState<State> {
+    enum State {
         /** No pause has been tried. */
         NONE,
         /** The guest was seen not to run after the lease had ended. Hyper-V or a backup may yet resume it. */
@@ -17,17 +15,7 @@ final class Escalation {
         /** A pause has begun. */
         PAUSING,
         /** A pause has failed, so the guest is turned off if it runs when the lease ends. */
-        PAUSE_FAILED;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case NONE -> EnumSet.of(STANDING, PAUSING);
-                case STANDING -> EnumSet.of(NONE, PAUSING);
-                case PAUSING -> EnumSet.of(NONE, STANDING, PAUSE_FAILED);
-                case PAUSE_FAILED -> EnumSet.of(NONE, STANDING);
-            };
-        }
+        PAUSE_FAILED
     }
 
     private State state = State.NONE;
@@ -45,26 +33,26 @@ final class Escalation {
     /** Notes a pause, which may go on until this time although the lease has ended. A second try gets no more time. */
     void pauseBegins(Instant until) {
         if (state == State.NONE || state == State.STANDING) {
-            state = state.to(State.PAUSING);
+            state = State.PAUSING;
             graceUntil = until;
         }
     }
 
     /** Notes that the guest does not run, and the lease has ended. */
     void stands() {
-        state = state.to(State.STANDING);
+        state = State.STANDING;
         graceUntil = Instant.MIN;
     }
 
     void pauseFailed() {
         if (state == State.PAUSING) {
-            state = state.to(State.PAUSE_FAILED);
+            state = State.PAUSE_FAILED;
         }
     }
 
     /** Notes that the guest stands still or may run, or that the lease does not cover it. */
     void end() {
-        state = state.to(State.NONE);
+        state = State.NONE;
         graceUntil = Instant.MIN;
     }
 

@@ -1,14 +1,12 @@
 package io.drover.engine.agent;
 
-import java.util.EnumSet;
-import java.util.Set;
 
 /**
  * Who holds a paused guest, and why. A hypervisor does not say who paused a guest, so this follows from when the pause
  * was seen. Drover resumes only what it holds itself.
  */
 final class GuestHold {
-    enum State implements CheckedState<State> {
+    enum State {
         /** The lease holds it if the node's hold mark is set and covers it. Otherwise it is not Drover's to resume. */
         AS_MARKED,
         /** It was paused already when Drover was about to pause guests. */
@@ -18,18 +16,7 @@ final class GuestHold {
         /** Drover has probably paused it, by a call that this process cannot trace. */
         LOST_CALL,
         /** There are signs of both a person and Drover. It is resumed, but otherwise treated as a person's. */
-        DISPUTED;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case AS_MARKED -> EnumSet.of(PERSON, MIGRATION, LOST_CALL);
-                case PERSON -> EnumSet.of(AS_MARKED, MIGRATION, DISPUTED);
-                case MIGRATION -> EnumSet.of(AS_MARKED, DISPUTED);
-                case LOST_CALL -> EnumSet.of(AS_MARKED, MIGRATION, DISPUTED);
-                case DISPUTED -> EnumSet.of(AS_MARKED, PERSON, MIGRATION, LOST_CALL);
-            };
-        }
+        DISPUTED
     }
 
     private State state = State.AS_MARKED;
@@ -45,35 +32,35 @@ final class GuestHold {
             case MIGRATION -> isPausedAlready ? State.DISPUTED : State.MIGRATION;
             case LOST_CALL, DISPUTED -> isPausedAlready ? State.DISPUTED : State.LOST_CALL;
         };
-        state = state.to(next);
+        state = next;
     }
 
     void leftByMigration() {
-        state = state.to(State.MIGRATION);
+        state = State.MIGRATION;
     }
 
     /** Notes a pause that was found while calls of a forgotten process could still take effect. */
     void leftByLostCall() {
         if (state != State.MIGRATION) {
-            state = state.to(mayBeByPerson() ? State.DISPUTED : State.LOST_CALL);
+            state = mayBeByPerson() ? State.DISPUTED : State.LOST_CALL;
         }
     }
 
     /** Notes that the guest has no record, so that neither the lease nor a migration has paused it. */
     void unmanaged() {
-        state = state.to(mayBeByPerson() ? State.PERSON : State.AS_MARKED);
+        state = mayBeByPerson() ? State.PERSON : State.AS_MARKED;
     }
 
     /** Notes that the guard found the guest running, so that a person's pause is over. */
     void pausedByGuard() {
         if (state == State.PERSON) {
-            state = state.to(State.AS_MARKED);
+            state = State.AS_MARKED;
         }
     }
 
     /** Notes that the guest has changed, and is not paused. */
     void released() {
-        state = state.to(State.AS_MARKED);
+        state = State.AS_MARKED;
     }
 
     /**

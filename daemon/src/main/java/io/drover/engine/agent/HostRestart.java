@@ -35,7 +35,7 @@ final class HostRestart {
         }
         Instant settledAt = actedAt.get().plus(OutsideAct.RECENT);
         if (core.now.isBefore(settledAt)) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, settledAt);
+            vm.evaluateBy(settledAt);
             return Optional.empty();
         }
         return Optional.of(new Duty.Store(

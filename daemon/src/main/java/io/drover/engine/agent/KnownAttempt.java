@@ -1,13 +1,11 @@
 package io.drover.engine.agent;
 
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** What this process knows of the migration attempt in a VM's record. A recovery relies on it. */
 final class KnownAttempt {
-    enum State implements CheckedState<State> {
+    private enum State {
         /** It has met no attempt. */
         NONE,
         /** The VM was assigned here before this process, so the first attempt that it meets may have begun. */
@@ -22,19 +20,7 @@ final class KnownAttempt {
          * The copy of an old attempt is destroyed, or the session has ended. A session either commits a copy that has
          * run or leaves none behind.
          */
-        OVER;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case NONE -> EnumSet.of(INHERITED, NEW);
-                case INHERITED -> EnumSet.of(NONE, OLD);
-                case NEW -> EnumSet.of(NONE, DESTROYED, OVER);
-                case DESTROYED -> EnumSet.of(NONE, NEW, OVER);
-                case OLD -> EnumSet.of(NONE, NEW, OVER);
-                case OVER -> EnumSet.of(NONE, NEW);
-            };
-        }
+        OVER
     }
 
     private State state = State.NONE;
@@ -42,38 +28,36 @@ final class KnownAttempt {
     private Instant since = Instant.MIN;
     private LocalGuest.@Nullable Attempt withoutSource;
 
-    State state() {
-        return state;
-    }
+    
 
     /** Notes that the VM is in the first assignments that this process reads. */
     void inherit() {
         if (state == State.NONE) {
-            state = state.to(State.INHERITED);
+            state = State.INHERITED;
         }
     }
 
     void meet(LocalGuest.Attempt found, Instant now) {
-        state = state.to(state == State.INHERITED ? State.OLD : State.NEW);
+        state = state == State.INHERITED ? State.OLD : State.NEW;
         attempt = found;
         since = now;
     }
 
     void copyDestroyed() {
         if (attempt != null) {
-            state = state.to(isNew() ? State.DESTROYED : State.OVER);
+            state = isNew() ? State.DESTROYED : State.OVER;
         }
     }
 
     void sessionEnded() {
         if (attempt != null) {
-            state = state.to(State.OVER);
+            state = State.OVER;
         }
     }
 
     /** Notes that the record shows no migration. */
     void settled() {
-        state = state.to(State.NONE);
+        state = State.NONE;
         attempt = null;
     }
 

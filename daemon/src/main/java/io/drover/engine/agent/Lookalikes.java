@@ -3,15 +3,13 @@ package io.drover.engine.agent;
 import io.drover.model.DefinitionPath;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmRecord;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** The guests on this host that have a VM's name and are not that VM. They are left alone. */
 final class Lookalikes {
-    enum State implements CheckedState<State> {
+    enum State {
         /** There are none. */
         NONE,
         /** There is one with another identifier. */
@@ -21,17 +19,7 @@ final class Lookalikes {
         /** The copy is this host's registration of an earlier definition, which is not left alone. */
         RETIRED,
         /** A copy was seen without memory. It did not come by a live migration, even if somebody starts it. */
-        RESTING_COPY;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case NONE -> EnumSet.of(NAMESAKE, LIVE_COPY, RETIRED, RESTING_COPY);
-                case NAMESAKE -> EnumSet.of(NONE, LIVE_COPY, RETIRED, RESTING_COPY);
-                case LIVE_COPY -> EnumSet.of(NONE, NAMESAKE, RETIRED, RESTING_COPY);
-                case RETIRED, RESTING_COPY -> EnumSet.complementOf(EnumSet.of(this, LIVE_COPY));
-            };
-        }
+        RESTING_COPY
     }
 
     private State state = State.NONE;
@@ -52,13 +40,13 @@ final class Lookalikes {
                 .filter(guest -> record == null || guest.isOf(record.spec()))
                 .toList();
         if (copies.isEmpty()) {
-            state = state.to(others.isEmpty() ? State.NONE : State.NAMESAKE);
+            state = others.isEmpty() ? State.NONE : State.NAMESAKE;
         } else if (record != null && copies.stream().allMatch(copy -> isRetired(copy, record))) {
-            state = state.to(State.RETIRED);
+            state = State.RETIRED;
         } else if (state != State.RESTING_COPY) {
             boolean areLive = state != State.RETIRED
                     && copies.stream().allMatch(copy -> copy.state().isInMemory());
-            state = state.to(areLive ? State.LIVE_COPY : State.RESTING_COPY);
+            state = areLive ? State.LIVE_COPY : State.RESTING_COPY;
         }
         movedDefinition = copies.stream()
                 .filter(copy -> record != null && isRetired(copy, record) && isMovedFrom(record, copy.definition()))

@@ -1,12 +1,10 @@
 package io.drover.engine.agent;
 
 import io.drover.model.GuestState;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** How a guest came to this host, or went from it. That tells a copy which was left behind from the only one. */
 final class Presence {
-    enum State implements CheckedState<State> {
+    private enum State {
         /** It was here before this process, somebody has started it, or it has never been here. */
         UNKNOWN,
         /** It appeared between two polls, so somebody has moved it here. */
@@ -18,19 +16,7 @@ final class Presence {
         /** It has gone, and the cluster knows that. */
         LEFT,
         /** It has gone, and Drover has not moved it. */
-        VANISHED;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case UNKNOWN -> EnumSet.of(ARRIVED, RECEIVED, OWN, LEFT, VANISHED);
-                case ARRIVED -> EnumSet.of(RECEIVED, OWN, LEFT, VANISHED);
-                case RECEIVED -> EnumSet.of(UNKNOWN, ARRIVED, OWN, LEFT, VANISHED);
-                case OWN -> EnumSet.of(UNKNOWN, ARRIVED, LEFT, VANISHED);
-                case LEFT -> EnumSet.of(UNKNOWN, ARRIVED, RECEIVED, OWN, VANISHED);
-                case VANISHED -> EnumSet.of(UNKNOWN, ARRIVED, RECEIVED, OWN, LEFT);
-            };
-        }
+        VANISHED
     }
 
     private State state = State.UNKNOWN;
@@ -38,37 +24,35 @@ final class Presence {
     /** Only reads with a higher id began after a poll found the guest registered or started. */
     private long appearedAt;
 
-    State state() {
-        return state;
-    }
+    
 
     /** Notes that a poll after the first has found a new guest. */
     void arrived(long lastId) {
-        state = state.to(State.ARRIVED);
+        state = State.ARRIVED;
         appearedAt = lastId;
     }
 
     /** Notes that a poll has found the guest changed. Drover's own calls have changed {@code before} already. */
     void changed(GuestState before, GuestState now, long lastId) {
         if (!before.isInMemory() && now.isInMemory()) {
-            state = state.to(state == State.ARRIVED ? State.ARRIVED : State.UNKNOWN);
+            state = state == State.ARRIVED ? State.ARRIVED : State.UNKNOWN;
             appearedAt = lastId;
         } else if (before == GuestState.INCOMING && (now == GuestState.RUNNING || now == GuestState.PAUSED)) {
             // Its attempt may be over: a hypervisor can begin a transfer long after the call.
             arrived(lastId);
         } else if (isGone()) {
-            state = state.to(State.UNKNOWN);
+            state = State.UNKNOWN;
         }
     }
 
     void went(boolean mayBeByDrover) {
-        state = state.to(mayBeByDrover ? State.LEFT : State.VANISHED);
+        state = mayBeByDrover ? State.LEFT : State.VANISHED;
     }
 
     /** Notes that the cluster is bringing the VM here, and so knows that it is not. */
     void expected() {
         if (state == State.VANISHED) {
-            state = state.to(State.LEFT);
+            state = State.LEFT;
         }
     }
 
@@ -80,14 +64,14 @@ final class Presence {
      */
     void acknowledge(long request) {
         if (request > appearedAt) {
-            state = state.to(State.OWN);
+            state = State.OWN;
         }
     }
 
     /** Like {@link #acknowledge}, for a record that has the guest on its way here. */
     void receive(long request) {
         if (request > appearedAt && state != State.OWN) {
-            state = state.to(State.RECEIVED);
+            state = State.RECEIVED;
         }
     }
 

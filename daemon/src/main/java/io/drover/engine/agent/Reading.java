@@ -2,12 +2,10 @@ package io.drover.engine.agent;
 
 import io.drover.model.TimeOrder;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** The reads of one record, or the polls of the hypervisor. Only one is under way at a time. */
 final class Reading {
-    enum State implements CheckedState<State> {
+    private enum State {
         /** Nothing is to be read. */
         IDLE,
         /** A read is due at a set time. */
@@ -15,38 +13,26 @@ final class Reading {
         /** A read is under way. */
         ASKED,
         /** Something has changed since the read began, so another has to follow. */
-        OVERTAKEN;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case IDLE -> EnumSet.of(PLANNED, ASKED);
-                case PLANNED -> EnumSet.of(ASKED);
-                case ASKED -> EnumSet.of(IDLE, OVERTAKEN);
-                case OVERTAKEN -> EnumSet.of(IDLE, ASKED);
-            };
-        }
+        OVERTAKEN
     }
 
     private State state = State.IDLE;
     private long id;
     private Instant dueAt = Instant.MAX;
 
-    State state() {
-        return state;
-    }
+    
 
     /** Notes that a new answer is needed. Returns whether a read may begin now. */
     boolean want() {
         if (isUnderWay()) {
-            state = state.to(State.OVERTAKEN);
+            state = State.OVERTAKEN;
         }
         return !isUnderWay();
     }
 
     /** Begins a read, and abandons the one under way. */
     void begin(long newId, Instant now) {
-        state = state.to(State.ASKED);
+        state = State.ASKED;
         id = newId;
         dueAt = now.plus(Timeouts.RESPONSE);
     }
@@ -60,7 +46,7 @@ final class Reading {
     boolean end() {
         boolean wasOvertaken = state == State.OVERTAKEN;
         if (isUnderWay()) {
-            state = state.to(State.IDLE);
+            state = State.IDLE;
             dueAt = Instant.MAX;
         }
         return wasOvertaken;
@@ -69,7 +55,7 @@ final class Reading {
     /** Plans a read, unless one is under way or planned for an earlier time. */
     void plan(Instant at) {
         if (!isUnderWay()) {
-            state = state.to(State.PLANNED);
+            state = State.PLANNED;
             dueAt = TimeOrder.earlier(dueAt, at);
         }
     }

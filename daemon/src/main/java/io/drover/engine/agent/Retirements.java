@@ -49,7 +49,7 @@ final class Retirements {
             return Optional.empty();
         }
         if (core.now.isBefore(vm.retirement.dueAt())) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.retirement.dueAt());
+            vm.evaluateBy(vm.retirement.dueAt());
             return Optional.empty();
         }
         return Optional.of(new Duty.Retire());

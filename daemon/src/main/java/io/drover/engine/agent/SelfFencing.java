@@ -92,7 +92,7 @@ final class SelfFencing {
             return false;
         }
         if (core.now.isBefore(vm.escalation.nextSaveAt())) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.escalation.nextSaveAt());
+            vm.evaluateBy(vm.escalation.nextSaveAt());
             return false;
         }
         actions.call(vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
@@ -103,7 +103,7 @@ final class SelfFencing {
         boolean isOverdue = core.lease.hasEnded(core.now) && hasHadItsTime(vm);
         if (isOverdue && core.isHeldByGuard) {
             // An agent that wakes from a stall has not seen yet that the guest is paused.
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, core.in(ASK_GUARD));
+            vm.evaluateBy(core.in(ASK_GUARD));
             // A poll that overlaps a call is not believed, so calls without a gap would never let it see that.
             if (!core.isBlind(vm)) {
                 pause(vm);
@@ -119,7 +119,7 @@ final class SelfFencing {
     private boolean hasHadItsTime(TrackedVm vm) {
         Instant limit = vm.escalation.graceUntil();
         if (core.now.isBefore(limit) && (core.lease.isYetToCome() || !vm.escalation.hasFailedPause())) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, limit);
+            vm.evaluateBy(limit);
             return false;
         }
         return vm.pending.call() != null || vm.escalation.hasFailedPause();
@@ -150,7 +150,7 @@ final class SelfFencing {
 
     private boolean isDue(TrackedVm vm) {
         if (core.now.isBefore(vm.escalation.nextTryAt())) {
-            vm.evaluateAt = TimeOrder.earlier(vm.evaluateAt, vm.escalation.nextTryAt());
+            vm.evaluateBy(vm.escalation.nextTryAt());
             return false;
         }
         return true;

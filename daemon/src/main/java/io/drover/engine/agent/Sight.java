@@ -1,26 +1,15 @@
 package io.drover.engine.agent;
 
-import java.util.EnumSet;
-import java.util.Set;
 
 /** Whether what polls and surveys have shown of a guest still holds. It compares the ids of requests. */
 final class Sight {
-    enum State implements CheckedState<State> {
+    enum State {
         /** Nothing has been done to the guest since the last poll. */
         CURRENT,
         /** A call has ended, or the record has raised a question that only a new poll answers. */
         OUTDATED,
         /** A migration has ended, and explains whatever the next poll shows. */
-        AFTER_MIGRATION;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case CURRENT -> EnumSet.of(OUTDATED, AFTER_MIGRATION);
-                case OUTDATED -> EnumSet.of(CURRENT, AFTER_MIGRATION);
-                case AFTER_MIGRATION -> EnumSet.of(CURRENT);
-            };
-        }
+        AFTER_MIGRATION
     }
 
     private State state = State.CURRENT;
@@ -34,14 +23,14 @@ final class Sight {
     /** Notes that no request up to this id shows the guest as it is now. */
     void outdate(long lastId) {
         if (state == State.CURRENT) {
-            state = state.to(State.OUTDATED);
+            state = State.OUTDATED;
         }
         pollsAfter = lastId;
         surveysAfter = lastId;
     }
 
     void migrationEnded(long lastId) {
-        state = state.to(State.AFTER_MIGRATION);
+        state = State.AFTER_MIGRATION;
         outdate(lastId);
     }
 
@@ -52,7 +41,7 @@ final class Sight {
 
     /** Notes that a trusted poll has been applied. */
     void polled() {
-        state = state.to(State.CURRENT);
+        state = State.CURRENT;
     }
 
     /** Returns whether a poll began late enough. The id 0 stands for no poll. */

@@ -63,7 +63,7 @@ final class StartObstacles {
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean mayBeStale =
                 isRegistered && !(vm.stay().isRegisteredAnew && deadHost(vm).isPresent());
-        return vm.startWait.state() == StartWait.State.OVERDUE && (mayBeStale || !isLocked);
+        return vm.startWait.isOverdue() && (mayBeStale || !isLocked);
     }
 
     /** Has the files of a VM closed, if it waits for them and its former host is proved dead. */

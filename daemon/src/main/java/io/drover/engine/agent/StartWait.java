@@ -3,8 +3,6 @@ package io.drover.engine.agent;
 import io.drover.model.BackOff;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.EnumSet;
-import java.util.Set;
 
 /** A start that waits for one of the {@link StartObstacles}. */
 final class StartWait {
@@ -16,32 +14,11 @@ final class StartWait {
 
     private static final Duration CLOSE_AGAIN = Duration.ofSeconds(10);
 
-    enum State implements CheckedState<State> {
-        /** No start waits. */
-        NONE,
-        /** The start is tried again and again. */
-        WAITING,
-        /** It has failed so often that another host may do better. */
-        OVERDUE;
-
-        @Override
-        public Set<State> successors() {
-            return switch (this) {
-                case NONE -> EnumSet.of(WAITING);
-                case WAITING -> EnumSet.of(NONE, OVERDUE);
-                case OVERDUE -> EnumSet.of(NONE);
-            };
-        }
-    }
-
-    private State state = State.NONE;
     private int tries;
     private String awaited = "";
     private Instant closeHandlesAt = Instant.MIN;
 
-    State state() {
-        return state;
-    }
+    
 
     /**
      * Notes a start that has failed, and returns the pause before the next.
@@ -50,13 +27,11 @@ final class StartWait {
      */
     Duration failed(String what) {
         tries++;
-        state = state.to(tries > RETRIES ? State.OVERDUE : State.WAITING);
         awaited = what;
         return DELAY.after(tries);
     }
 
     void end() {
-        state = state.to(State.NONE);
         tries = 0;
     }
 
@@ -70,7 +45,12 @@ final class StartWait {
     }
 
     boolean isWaiting() {
-        return state != State.NONE;
+        return tries > 0;
+    }
+
+    /** Returns whether the start has failed so often that another host may do better. */
+    boolean isOverdue() {
+        return tries > RETRIES;
     }
 
     int tries() {

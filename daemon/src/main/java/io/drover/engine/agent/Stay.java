@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** What a node has noticed since the VM last changed owners. These facts are independent, and end together. */
 final class Stay {
+    /** The paths of a copied definition. They are equal if the source itself is to be imported. */
+    record DefinitionCopy(String source, String target) {}
+
     /** The VM's current problem on this node, for people; empty if it has none. */
     String trouble = "";
 
@@ -17,7 +20,10 @@ final class Stay {
     @Nullable
     Takeover askedTakeover;
 
-    final TakeoverProgress takeover = new TakeoverProgress();
+    /** The copy that the next start may import once the record names it; null if that start must make one first. */
+    @Nullable
+    DefinitionCopy copy;
+
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
 

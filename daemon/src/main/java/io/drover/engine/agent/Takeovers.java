@@ -27,14 +27,15 @@ final class Takeovers {
     /** Returns what has to be done before a start, or else that start. */
     Duty before(Duty.Start start, TrackedVm vm, VmRecord record) {
         String definition = record.spec().definition();
-        TakeoverProgress progress = vm.stay().takeover;
-        if (vm.guest() != null || !isCopied(definition) || progress.isOnRecordAs(definition)) {
+        Stay.DefinitionCopy copy = vm.stay().copy;
+        boolean isCopyOnRecord = copy != null && copy.target().equals(definition);
+        if (vm.guest() != null || !isCopied(definition) || isCopyOnRecord) {
             return start;
         }
-        if (progress.isCopyOf(definition)) {
+        if (copy != null && copy.source().equals(definition)) {
             return new Duty.Store(
-                    record.withSpec(record.spec().withDefinition(progress.copy())),
-                    "has its definition copied to " + progress.copy());
+                    record.withSpec(record.spec().withDefinition(copy.target())),
+                    "has its definition copied to " + copy.target());
         }
         boolean isFailedOver = record.lastFailover()
                 .filter(failover -> failover.generation() + 1 >= record.generation())
@@ -55,7 +56,7 @@ final class Takeovers {
         if (asked == null) {
             return;
         }
-        vm.stay().takeover.copied(asked.vm().definition(), result.definition());
+        vm.stay().copy = new Stay.DefinitionCopy(asked.vm().definition(), result.definition());
         if (!result.whyInPlace().isEmpty() && !vm.startWait.isWaiting()) {
             core.tell(
                     Severity.WARNING,

@@ -18,10 +18,7 @@ import java.util.Objects;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/**
- * What a core knows of one VM. Each part answers one question, and changes only through its own methods. Most have a
- * table of transitions: see {@link CheckedState}.
- */
+/** What a core knows of one VM. Each part answers one question, and changes only through its own methods. */
 final class TrackedVm {
     final VmId id;
 
@@ -71,7 +68,7 @@ final class TrackedVm {
     HostedVm definition;
 
     /** When the VM must be evaluated again. */
-    Instant evaluateAt = Instant.MAX;
+    private Instant evaluateAt = Instant.MAX;
 
     /** A recovery is waiting, so even a poll that shows no change has the VM evaluated. */
     boolean isEvaluatedAtEachPoll;
@@ -193,6 +190,16 @@ final class TrackedVm {
                 && !pending.isBusy()
                 && !session.isOpen()
                 && reading.isIdle();
+    }
+
+    /** Clears the evaluation deadline. Each rule that still waits sets it again with {@link #evaluateBy}. */
+    void beginEvaluation() {
+        evaluateAt = Instant.MAX;
+    }
+
+    /** Has the VM evaluated again no later than this. One rule cannot postpone the deadline of another. */
+    void evaluateBy(Instant deadline) {
+        evaluateAt = TimeOrder.earlier(evaluateAt, deadline);
     }
 
     /** Returns the VM's next deadline. */

@@ -69,7 +69,7 @@ final class VmReconciler {
     }
 
     private void evaluate(TrackedVm vm) {
-        vm.evaluateAt = Instant.MAX;
+        vm.beginEvaluation();
         if (vm.record() != null) {
             clustered.follow(vm);
         }
@@ -97,7 +97,7 @@ final class VmReconciler {
         }
         Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
         if (core.now.isBefore(notBefore)) {
-            vm.evaluateAt = notBefore;
+            vm.evaluateBy(notBefore);
             return;
         }
         vm.gate.reconsider(seen.record().phase() instanceof Phase.Assigned
@@ -108,7 +108,7 @@ final class VmReconciler {
         if (duty.filter(VmReconciler::saysThatItIsOff).isPresent()
                 && (vm.isOff() || vm.is(GuestState.SAVED))
                 && core.now.isBefore(offIsSureFrom)) {
-            vm.evaluateAt = offIsSureFrom;
+            vm.evaluateBy(offIsSureFrom);
             return;
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
@@ -175,7 +175,7 @@ final class VmReconciler {
         Optional<Duty> handOver =
                 core.hasRegistrations ? core.duties.handOver(seen.record(), vm.local()) : Optional.empty();
         if (handOver.isPresent() && core.now.isBefore(vm.handOver.nextTryAt())) {
-            vm.evaluateAt = vm.handOver.nextTryAt();
+            vm.evaluateBy(vm.handOver.nextTryAt());
             return Optional.of(new Duty.LeaveAlone());
         }
         return handOver;

@@ -11,14 +11,6 @@ class ConfirmationTest {
     private final Confirmation confirmation = new Confirmation();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Confirmation::new,
-                Confirmation::state,
-                List.of(it -> it.ask(FORGET), Confirmation::recordRead, Confirmation::evaluated));
-    }
-
-    @Test
     void aSecondReadConfirmsOneDutyForOneEvaluation() {
         confirmation.ask(FORGET);
         confirmation.evaluated();

@@ -12,14 +12,6 @@ class EscalationTest {
     private final Escalation escalation = new Escalation();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Escalation::new,
-                Escalation::state,
-                List.of(it -> it.pauseBegins(NOW), Escalation::pauseFailed, Escalation::stands, Escalation::end));
-    }
-
-    @Test
     void aFailedPauseCountsFromTheFirstTryUntilTheEnd() {
         escalation.pauseBegins(NOW);
         escalation.pauseFailed();

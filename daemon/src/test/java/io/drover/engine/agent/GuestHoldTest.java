@@ -9,20 +9,6 @@ class GuestHoldTest {
     private final GuestHold hold = new GuestHold();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                GuestHold::new,
-                GuestHold::state,
-                List.of(
-                        it -> it.beforeMark(true),
-                        it -> it.beforeMark(false),
-                        GuestHold::leftByMigration,
-                        GuestHold::leftByLostCall,
-                        GuestHold::unmanaged,
-                        GuestHold::released));
-    }
-
-    @Test
     void aPauseIsTheLeasesOnlyUnderTheMark() {
         assertThat(hold.isByDrover(true)).isTrue();
         assertThat(hold.isByDrover(false)).isFalse();

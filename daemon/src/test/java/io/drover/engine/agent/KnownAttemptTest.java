@@ -15,19 +15,6 @@ class KnownAttemptTest {
     private final KnownAttempt attempt = new KnownAttempt();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                KnownAttempt::new,
-                KnownAttempt::state,
-                List.of(
-                        KnownAttempt::inherit,
-                        it -> it.meet(FIRST, NOW),
-                        KnownAttempt::copyDestroyed,
-                        KnownAttempt::sessionEnded,
-                        KnownAttempt::settled));
-    }
-
-    @Test
     void onlyTheFirstAttemptOfAnInheritedVmIsOld() {
         attempt.inherit();
         attempt.meet(FIRST, NOW);

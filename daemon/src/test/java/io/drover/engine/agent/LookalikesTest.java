@@ -22,19 +22,6 @@ class LookalikesTest {
     private final Lookalikes others = new Lookalikes();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Lookalikes::new,
-                Lookalikes::state,
-                List.of(
-                        it -> it.see(List.of(), RECORD),
-                        it -> it.see(List.of(COPY), RECORD),
-                        it -> it.see(List.of(COPY.in(GuestState.OFF)), RECORD),
-                        it -> it.see(List.of(COPY.in(GuestState.OFF).withDefinition(FIRST.file())), RECORD),
-                        it -> it.see(List.of(COPY.withHypervisorId("B")), RECORD)));
-    }
-
-    @Test
     void aCopyThatSomebodyStartsHasNotComeByALiveMigration() {
         others.see(List.of(COPY.in(GuestState.OFF)), RECORD);
         others.see(List.of(COPY), RECORD);

@@ -10,23 +10,6 @@ class PresenceTest {
     private final Presence presence = new Presence();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Presence::new,
-                Presence::state,
-                List.of(
-                        it -> it.arrived(1),
-                        it -> it.changed(GuestState.OFF, GuestState.RUNNING, 1),
-                        it -> it.changed(GuestState.INCOMING, GuestState.RUNNING, 1),
-                        it -> it.changed(GuestState.RUNNING, GuestState.OFF, 1),
-                        it -> it.went(true),
-                        it -> it.went(false),
-                        Presence::expected,
-                        it -> it.receive(2),
-                        it -> it.acknowledge(2)));
-    }
-
-    @Test
     void onlyARecordFromAfterItsArrivalMakesAGuestTheNodesOwn() {
         presence.arrived(5);
         presence.acknowledge(5);

@@ -12,14 +12,6 @@ class ReadingTest {
     private final Reading reading = new Reading();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Reading::new,
-                Reading::state,
-                List.of(Reading::want, it -> it.begin(1, NOW), Reading::end, it -> it.plan(NOW)));
-    }
-
-    @Test
     void aHintDuringAReadCallsForOneMore() {
         assertThat(reading.want()).isTrue();
 

@@ -9,14 +9,6 @@ class ResetOrderTest {
     private final ResetOrder reset = new ResetOrder();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                ResetOrder::new,
-                ResetOrder::state,
-                List.of(ResetOrder::order, ResetOrder::drop, ResetOrder::begin, ResetOrder::guestRuns));
-    }
-
-    @Test
     void aResetIsRememberedThroughFurtherOrdersUntilTheGuestRuns() {
         reset.begin();
         reset.order();

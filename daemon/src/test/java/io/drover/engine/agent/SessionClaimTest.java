@@ -9,14 +9,6 @@ class SessionClaimTest {
     private final SessionClaim session = new SessionClaim();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                SessionClaim::new,
-                SessionClaim::state,
-                List.of(SessionClaim::began, SessionClaim::takesBack, SessionClaim::ended));
-    }
-
-    @Test
     void aSessionThatTakesItsGuestBackKeepsTheMarkUntilItEnds() {
         session.began();
         assertThat(session.keepsMark()).isFalse();

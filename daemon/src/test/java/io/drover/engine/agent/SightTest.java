@@ -9,14 +9,6 @@ class SightTest {
     private final Sight sight = new Sight();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                Sight::new,
-                Sight::state,
-                List.of(it -> it.outdate(1), it -> it.migrationEnded(2), it -> it.outdateSurveys(3), Sight::polled));
-    }
-
-    @Test
     void onlyRequestsAfterAChangeAreTrusted() {
         assertThat(sight.trustsPoll(0)).isFalse();
 

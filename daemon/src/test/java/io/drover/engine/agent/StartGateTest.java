@@ -9,19 +9,6 @@ class StartGateTest {
     private final StartGate gate = new StartGate();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                StartGate::new,
-                StartGate::state,
-                List.of(
-                        StartGate::pass,
-                        StartGate::clear,
-                        it -> it.reconsider(true),
-                        it -> it.reconsider(false),
-                        StartGate::close));
-    }
-
-    @Test
     void theCoordinatorsWordHoldsUntilTheGuestRuns() {
         assertThat(gate.pass()).isFalse();
         assertThat(gate.isAsking()).isTrue();

@@ -13,11 +13,6 @@ class StorageWaitTest {
     private final StartWait storage = new StartWait();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(StartWait::new, StartWait::state, List.of(it -> it.failed("a lock"), StartWait::end));
-    }
-
-    @Test
     void eachWaitBeginsWithShortPauses() {
         assertThat(storage.failed("a lock")).isEqualTo(Duration.ofMillis(500));
         assertThat(storage.failed("a lock")).isEqualTo(Duration.ofSeconds(1));

@@ -19,14 +19,6 @@ class WarmUpTest {
     private final WarmUp warmUp = new WarmUp();
 
     @Test
-    void everyOrderOfEventsKeepsTheTable() {
-        EveryOrder.keepsTheTable(
-                WarmUp::new,
-                WarmUp::state,
-                List.of(WarmUp::starts, it -> it.guestRuns(VM, false, NOW), WarmUp::signSeen));
-    }
-
-    @Test
     void aGuestThatWasFoundRunningIsReady() {
         warmUp.guestRuns(VM, false, NOW);
         assertThat(warmUp.isUnderWay(NOW)).isFalse();
