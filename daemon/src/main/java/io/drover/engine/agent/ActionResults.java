@@ -56,15 +56,14 @@ final class ActionResults {
         }
         becomes(vm, action);
         if (action.kind() == PendingAction.Kind.SET_ASIDE) {
-            // Whoever paused it does not want it to run.
-            vm.saver = vm.hold.state() == GuestHold.State.PERSON ? Saver.OTHERS : Saver.LEASE;
-            if (vm.saver == Saver.LEASE) {
+            vm.suspension.pauseBecameSave();
+            if (vm.suspension.isSavedForLease()) {
                 core.decide(new NodeDecision.NoteHeldForLease(vm.id));
             }
         }
         if (!vm.is(GuestState.PAUSED)) {
             // The next poll finds no change, so it would not end the hold.
-            vm.hold.released();
+            vm.suspension.pauseEnded();
         }
         vm.stay().trouble = "";
         vm.startWait.end();
@@ -204,7 +203,7 @@ final class ActionResults {
             core.lease.keepMark(core.in(Timeouts.CALL));
         }
         if (action.kind() == PendingAction.Kind.SET_ASIDE) {
-            vm.escalation.saveAgainAt(core.in(SAVE_AGAIN));
+            vm.suspension.retrySaveAt(core.in(SAVE_AGAIN));
         } else if (isPause && core.lease.hasEnded(core.now) && !core.lease.isYetToCome()) {
             vm.escalation.retryAt(core.now);
         } else {

@@ -29,7 +29,7 @@ final class Actions {
     /** Calls the hypervisor for something that can be undone. */
     void call(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace) {
         if (kind == PendingAction.Kind.SAVE || kind == PendingAction.Kind.SET_ASIDE) {
-            vm.mayBeSavedUntil = core.in(Timeouts.LATE_EFFECT);
+            vm.suspension.saveRequestedAt(core.now);
         } else if (kind == PendingAction.Kind.HAND_OVER) {
             vm.handOver.begins(core.now);
         }

@@ -31,7 +31,7 @@ final class AilingGuests {
     Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
         boolean isOrdered = vm.reset.isOrdered();
         vm.reset.drop();
-        if (vm.session.isOpen() || seen.record().spec().isWatched()) {
+        if (vm.hasSession || seen.record().spec().isWatched()) {
             return Optional.empty();
         }
         boolean isWanted = core.isPlacedHere(seen) && Duties.isToRun(seen.record());

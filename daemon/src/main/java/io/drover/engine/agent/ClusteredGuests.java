@@ -113,7 +113,7 @@ final class ClusteredGuests {
                     "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
             return Optional.of(new Duty.LeaveAlone());
         }
-        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.session.isOpen()) {
+        if (!core.lease.mayBegin() || !core.lease.isFresh(vm.known.request()) || vm.hasSession) {
             return Optional.empty();
         }
         if (record.spec().isUnleased() && isToBeCovered(record.spec()) && core.isPlacedHere(seen)) {
@@ -171,7 +171,7 @@ final class ClusteredGuests {
             vm.known.expected();
         } else {
             vm.memory = LocalGuest.UNKNOWN;
-            vm.hold.unmanaged();
+            vm.suspension.unmanaged();
             unlist(vm.id);
         }
     }

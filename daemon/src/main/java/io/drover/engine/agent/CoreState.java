@@ -108,11 +108,11 @@ final class CoreState {
             return;
         }
         for (TrackedVm vm : vms.values()) {
-            vm.hold.beforeMark(vm.is(GuestState.PAUSED)
+            vm.suspension.beforeMark(vm.is(GuestState.PAUSED)
                     && vm.guest() != null
                     && !vm.guest().isSending()
                     && !vm.is(Vitals.STALLED)
-                    && !vm.session.isOpen()
+                    && !vm.hasSession
                     && vm.pending.call() == null);
         }
     }
@@ -120,14 +120,14 @@ final class CoreState {
     /** Sets the mark until the session ends, so that the guest is resumed even if the session is cut short. */
     void heldByMigration(TrackedVm vm) {
         noteThosePausedByPersons();
-        vm.session.takesBack();
+        vm.suspension.rollbackBegan();
         markHold();
     }
 
     /** A migration has left the guest paused. The mark outlives this process, so the next agent resumes it too. */
     void pausedByMigration(TrackedVm vm) {
         noteThosePausedByPersons();
-        vm.hold.leftByMigration();
+        vm.suspension.pausedByMigration();
         markHold();
     }
 

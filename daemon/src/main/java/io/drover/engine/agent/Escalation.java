@@ -21,10 +21,7 @@ final class Escalation {
     private State state = State.NONE;
     private Instant graceUntil = Instant.MIN;
     private Instant nextTryAt = Instant.MIN;
-    private Instant nextSaveAt = Instant.MIN;
-
-    /** Since when the guest is paused with its storage at hand; empty if it is not. */
-    private Optional<Instant> restsSince = Optional.empty();
+    
 
     State state() {
         return state;
@@ -60,14 +57,7 @@ final class Escalation {
         nextTryAt = at;
     }
 
-    void saveAgainAt(Instant at) {
-        nextSaveAt = at;
-    }
-
-    /** Notes whether the guest is paused with its storage at hand. */
-    void rests(boolean rests, Instant now) {
-        restsSince = rests ? restsSince.or(() -> Optional.of(now)) : Optional.empty();
-    }
+    
 
     boolean hasFailedPause() {
         return state == State.PAUSE_FAILED;
@@ -81,8 +71,5 @@ final class Escalation {
         return nextTryAt;
     }
 
-    /** Returns when a guest that rests may be saved. */
-    Instant nextSaveAt() {
-        return TimeOrder.later(nextSaveAt, restsSince.orElseThrow().plus(GuardWatch.REST_BEFORE_SAVE));
-    }
+    
 }

@@ -124,7 +124,7 @@ final class GuestPolls {
     private void noteUnexplainedPause(TrackedVm vm, boolean isNew) {
         boolean isOfForgotten = isNew && core.now.isBefore(core.forgottenCallsUntil);
         if (vm.is(GuestState.PAUSED) && isOfForgotten) {
-            vm.hold.leftByLostCall();
+            vm.suspension.pausedByUntracedCall();
             // The next agent process will find saved state, and must not attribute this pause to an operator.
             core.markHold();
         } else if (vm.is(GuestState.PAUSED) && vm.sight.state() == Sight.State.AFTER_MIGRATION) {
@@ -145,7 +145,7 @@ final class GuestPolls {
             vm.memory = vm.memory.withNotBefore(core.now);
         }
         if (!vm.is(GuestState.PAUSED)) {
-            vm.hold.released();
+            vm.suspension.pauseEnded();
         }
         if (vm.guest() != null && vm.known.isUnknown()) {
             reads.read(vm);

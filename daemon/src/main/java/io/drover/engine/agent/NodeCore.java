@@ -157,7 +157,7 @@ public final class NodeCore {
                     .ifPresent(vm -> results.failed(vm, failed.id(), failed.kind(), failed.text(), failed.remedy()));
         } else if (event instanceof NodeEvent.MigrationBegan began) {
             TrackedVm vm = core.tracked(began.vm().id());
-            vm.session.began();
+            vm.hasSession = true;
             // An incoming guest may run before its record has been read here.
             if (!began.vm().isUnleased()) {
                 clustered.list(vm, ProtectedGuests.Entry.of(began.vm()));
@@ -185,9 +185,9 @@ public final class NodeCore {
             core.isHeldByGuard = guard.isSo();
             core.allChanged();
         } else if (event instanceof NodeEvent.PausedByGuard paused) {
-            core.tracked(paused.vm()).hold.pausedByGuard();
+            core.tracked(paused.vm()).suspension.pausedByGuard();
         } else if (event instanceof NodeEvent.SaveWasAsked save) {
-            core.tracked(save.vm()).mayBeSavedUntil = core.in(Timeouts.LATE_EFFECT.minus(save.ago()));
+            core.tracked(save.vm()).suspension.saveRequestedAt(core.now.minus(save.ago()));
         } else if (event instanceof NodeEvent.HeldForLease held) {
             selfFencing.wasHeld(core.tracked(held.vm()));
         } else if (event instanceof NodeEvent.Surveyed surveyed) {
@@ -353,7 +353,8 @@ public final class NodeCore {
     }
 
     private void migrationEnded(TrackedVm vm) {
-        vm.session.ended();
+        vm.hasSession = false;
+        vm.suspension.migrationEnded();
         vm.attempt.sessionEnded();
         vm.sight.migrationEnded(core.lastId());
         polls.look();

@@ -47,7 +47,7 @@ final class OutsideActs {
         if (now == null) {
             boolean mayBeHandedOver =
                     before != null && !before.state().isInMemory() && vm.handOver.mayTakeEffect(core.now);
-            vm.presence.went(vm.session.isOpen() || vm.sight.state() == Sight.State.AFTER_MIGRATION || mayBeHandedOver);
+            vm.presence.went(vm.hasSession || vm.sight.state() == Sight.State.AFTER_MIGRATION || mayBeHandedOver);
             tellIfDeleted(core, vm);
         } else if (before != null) {
             vm.presence.changed(before.state(), now.state(), core.lastId());
@@ -58,17 +58,20 @@ final class OutsideActs {
         }
         if (before == null || now == null || before.state() != now.state()) {
             vm.sight.outdateSurveys(core.lastId());
-            vm.saver = vm.is(GuestState.SAVED) && !isFirstPoll ? saver(core, vm, before) : Saver.AS_RECORDED;
+            vm.suspension.forgetWhoSaved();
+            if (vm.is(GuestState.SAVED) && !isFirstPoll) {
+                noticeSave(core, vm, before);
+            }
         }
     }
 
-    private static Saver saver(CoreState core, TrackedVm vm, @Nullable GuestStatus before) {
+    private static void noticeSave(CoreState core, TrackedVm vm, @Nullable GuestStatus before) {
         boolean wasInMemory = before != null && before.state().isInMemory();
         if (core.lease.isMarked() && (wasInMemory || before == null)) {
-            return Saver.LEASE;
+            vm.suspension.savedForLease();
+        } else if (wasInMemory && !core.isHostLeaving) {
+            vm.suspension.foundSaved(core.now);
         }
-        boolean mayBeOwn = core.now.isBefore(vm.mayBeSavedUntil) || core.isHostLeaving;
-        return wasInMemory && !mayBeOwn ? Saver.OTHERS : Saver.AS_RECORDED;
     }
 
     /** A placed VM that vanishes changes its record, and that is told. */
@@ -113,7 +116,7 @@ final class OutsideActs {
      */
     private boolean isFoundAgain(TrackedVm vm, VmRecord record) {
         GuestStatus guest = vm.guest();
-        boolean isHeld = selfFencing.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.saver == Saver.LEASE);
+        boolean isHeld = selfFencing.isHeldHere(vm) || (vm.is(GuestState.SAVED) && vm.suspension.isSavedForLease());
         boolean hasDied = vm.is(GuestState.OFF)
                 && !(vm.presence.hasArrived() && vm.local().isShutDown());
         return record.outsideAct()
@@ -142,7 +145,7 @@ final class OutsideActs {
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.expected();
         }
-        if (vm.session.isOpen()
+        if (vm.hasSession
                 || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
             return Optional.empty();
         } else if (core.isPlacedHere(seen)) {
@@ -234,13 +237,13 @@ final class OutsideActs {
     }
 
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
-        if (record.has(Kind.SAVED) && vm.saver == Saver.LEASE) {
+        if (record.has(Kind.SAVED) && vm.suspension.isSavedForLease()) {
             return store(record.withoutOutsideAct(), "was saved for the lease, and is to run again");
         } else if (record.has(Kind.SAVED)) {
-            vm.saver = Saver.AS_RECORDED;
+            vm.suspension.forgetWhoSaved();
             return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
         }
-        return vm.saver == Saver.OTHERS && core.followsOthers() && Duties.isToRun(record)
+        return vm.suspension.isSavedByOthers() && core.followsOthers() && Duties.isToRun(record)
                 ? store(
                         record.withOutsideAct(Kind.SAVED, core.self, core.now),
                         "was saved by somebody else, and stays so")

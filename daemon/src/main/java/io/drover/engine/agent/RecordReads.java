@@ -97,7 +97,7 @@ final class RecordReads {
     private void accept(TrackedVm vm, long id, Optional<SeenVm> found) {
         if (found.isPresent()) {
             keep(vm, found.get(), id);
-            if (vm.session.isOpen()) {
+            if (vm.hasSession) {
                 core.decide(new NodeDecision.HintMigration(vm.id));
             }
         } else if (vm.known.isRemoved() || isToBeLetGo(vm)) {
@@ -121,7 +121,7 @@ final class RecordReads {
                 && core.isPlacedHere(last)
                 && Duties.isToRun(last.record())
                 && !last.record().has(OutsideAct.Kind.SAVED)
-                && !vm.session.isOpen()
+                && !vm.hasSession
                 && core.lease.isMarked()
                 && (vm.is(GuestState.PAUSED) || vm.is(GuestState.SAVED) || vm.pending.isCalling());
     }

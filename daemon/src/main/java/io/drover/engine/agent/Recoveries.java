@@ -28,7 +28,7 @@ final class Recoveries {
             core.changed(vm);
             return;
         }
-        vm.session.began();
+        vm.hasSession = true;
         core.decide(new NodeDecision.BeginSend(seen));
     }
 

@@ -30,7 +30,7 @@ final class RemovedGuests {
         if (vm.pending.isBusy() || vm.reading.isUnderWay() || core.isBlind(vm)) {
             return;
         }
-        boolean isSaved = vm.is(GuestState.SAVED) && vm.saver != Saver.OTHERS && !clustered.isOfOthers(vm);
+        boolean isSaved = vm.is(GuestState.SAVED) && !vm.suspension.isSavedByOthers() && !clustered.isOfOthers(vm);
         if (vm.known.isLetGo() || !(isSaved || selfFencing.isHeldHere(vm))) {
             clustered.hasNoRecord(vm);
         } else if (core.lease.mayBegin() && !core.lease.isFresh(vm.known.request())) {

@@ -31,7 +31,7 @@ final class Retirements {
         // Restored records may name a definition that has been replaced since.
         if (!core.copiesDefinitions()
                 || core.settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE
-                || vm.session.isOpen()) {
+                || vm.hasSession) {
             return Optional.empty();
         }
         VmRecord record = seen.record();

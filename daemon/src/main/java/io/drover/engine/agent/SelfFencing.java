@@ -52,7 +52,7 @@ final class SelfFencing {
 
     /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
     boolean apply(TrackedVm vm) {
-        vm.escalation.rests(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now);
+        vm.suspension.observeSavable(vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED), core.now);
         noteLatePause(vm);
         if (clustered.isOfOthers(vm) || core.lease.mayExecute(core.now)) {
             vm.escalation.end();
@@ -77,8 +77,12 @@ final class SelfFencing {
 
     /** A call to pause a guest may take effect after its VM's care was lowered. The mark lasts as long as it may. */
     private void noteLatePause(TrackedVm vm) {
-        vm.wasUnderMark = core.lease.isMarked() && (vm.wasUnderMark || isUnderMark(vm));
-        if (vm.wasUnderMark && vm.is(GuestState.PAUSED) && !vm.hold.mayBeByPerson()) {
+        if (!core.lease.isMarked()) {
+            vm.suspension.markCleared();
+        } else if (isUnderMark(vm)) {
+            vm.suspension.cameUnderMark();
+        }
+        if (vm.is(GuestState.PAUSED) && vm.suspension.mayBeLatePause()) {
             wasHeld(vm);
         }
     }
@@ -88,11 +92,11 @@ final class SelfFencing {
         boolean mayBeOwn = vm.record() == null
                 || (vm.record().record().phase() instanceof Phase.Placed placed
                         && placed.owner().equals(core.self));
-        if (!mayBeOwn || vm.session.isOpen() || vm.pending.isCalling() || vm.is(Vitals.STALLED) || core.isBlind(vm)) {
+        if (!mayBeOwn || vm.hasSession || vm.pending.isCalling() || vm.is(Vitals.STALLED) || core.isBlind(vm)) {
             return false;
         }
-        if (core.now.isBefore(vm.escalation.nextSaveAt())) {
-            vm.evaluateBy(vm.escalation.nextSaveAt());
+        if (core.now.isBefore(vm.suspension.nextSaveAt())) {
+            vm.evaluateBy(vm.suspension.nextSaveAt());
             return false;
         }
         actions.call(vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
@@ -158,25 +162,25 @@ final class SelfFencing {
 
     /** Notes a pause or a save for the lease, which the hold mark and this agent's polls may not account for. */
     void wasHeld(TrackedVm vm) {
-        if (vm.is(GuestState.SAVED) && vm.saver != Saver.LEASE) {
-            vm.saver = Saver.LEASE;
+        if (vm.is(GuestState.SAVED) && !vm.suspension.isSavedForLease()) {
+            vm.suspension.savedForLease();
             core.changed(vm);
         } else if (vm.is(GuestState.PAUSED) && vm.record() != null && clustered.isOfOthers(vm) && !isHeldHere(vm)) {
             // Whoever paused it went by a list from before the VM's care was lowered.
-            vm.hold.leftByLostCall();
+            vm.suspension.pausedByUntracedCall();
             core.changed(vm);
         }
     }
 
     /** Returns whether the guest was, or may have been, paused by self-fencing. */
     boolean isHeldHere(TrackedVm vm) {
-        return vm.is(GuestState.PAUSED) && vm.hold.isByDrover(isUnderMark(vm));
+        return vm.is(GuestState.PAUSED) && vm.suspension.isPausedByDrover(isUnderMark(vm));
     }
 
     /** Returns whether a guest was saved for the lease, although its VM is only watched by now. Drover undoes that. */
     boolean isSavedByMistake(TrackedVm vm, VmRecord record) {
         boolean isWantedHere = record.phase().nodes().contains(core.self) && Duties.isToRun(record);
-        boolean isByOthers = vm.saver == Saver.OTHERS || record.has(OutsideAct.Kind.SAVED);
+        boolean isByOthers = vm.suspension.isSavedByOthers() || record.has(OutsideAct.Kind.SAVED);
         return vm.is(GuestState.SAVED)
                 && record.spec().isWatched()
                 && !clustered.isOfOthers(vm)
@@ -185,7 +189,7 @@ final class SelfFencing {
     }
 
     private boolean needsMark(TrackedVm vm) {
-        return vm.is(GuestState.PAUSED) && isUnderMark(vm) && !vm.hold.mayBeByPerson();
+        return vm.suspension.needsMark(vm.is(GuestState.PAUSED) && isUnderMark(vm));
     }
 
     private boolean isUnderMark(TrackedVm vm) {
@@ -203,7 +207,7 @@ final class SelfFencing {
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();
         // Hyper-V refuses to resume a guest whose storage is away.
         boolean waitsForStorage = vm.is(Vitals.STALLED) && core.hasRegistrations;
-        return core.isPlacedHere(seen) && !isTurnedOff && !vm.session.isOpen() && !waitsForStorage
+        return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession && !waitsForStorage
                 ? Optional.of(new Duty.Resume())
                 : Optional.empty();
     }
@@ -214,12 +218,12 @@ final class SelfFencing {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {
-            boolean isUnderWay = vm.pending.isCalling() || vm.session.keepsMark() || core.isBlind(vm);
+            boolean isUnderWay = vm.pending.isCalling()  || core.isBlind(vm);
             if (isUnderWay || needsMark(vm)) {
                 return;
             }
         }
-        core.vms.values().forEach(vm -> vm.wasUnderMark = false);
+        core.vms.values().forEach(vm -> vm.suspension.markCleared());
         core.lease.mark(false, core.lastId());
         core.decide(new NodeDecision.SetHoldMark(false));
     }

@@ -102,7 +102,7 @@ final class Takeovers {
                 && guest.definition().equalsIgnoreCase(seen.record().spec().definition())
                 && isCopied(guest.definition())
                 && seen.record().storageMove().isEmpty()
-                && !vm.session.isOpen()
+                && !vm.hasSession
                 && !vm.pending.isBusy();
     }
 }

@@ -31,9 +31,9 @@ final class TrackedVm {
     final Presence presence = new Presence();
     final GuestMatch identity = new GuestMatch(known, presence);
     final Sight sight = new Sight();
-    final GuestHold hold = new GuestHold();
+    final Suspension suspension = new Suspension();
     final Escalation escalation = new Escalation();
-    Saver saver = Saver.AS_RECORDED;
+    
 
     // ---- its start
     final StartGate gate = new StartGate();
@@ -42,7 +42,9 @@ final class TrackedVm {
     final ResetOrder reset = new ResetOrder();
 
     // ---- its moves
-    final SessionClaim session = new SessionClaim();
+    /** Whether a migration session sends or receives the guest. While one does, no duty touches the guest. */
+    boolean hasSession;
+
     final KnownAttempt attempt = new KnownAttempt();
     final HandOverProgress handOver = new HandOverProgress();
     final Repetition retirement = new Repetition(new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(15)));
@@ -54,8 +56,7 @@ final class TrackedVm {
     final PendingActions pending = new PendingActions();
     final CallRetries retries = new CallRetries();
 
-    /** Until this time, a save that Drover asked for may take effect. */
-    Instant mayBeSavedUntil = Instant.MIN;
+    
 
     /** Until this time, the guest may still act on a cancelled shutdown request. */
     Instant mayShutDownUntil = Instant.MIN;
@@ -76,8 +77,7 @@ final class TrackedVm {
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;
 
-    /** Whether the lease has covered the guest at any time since the hold mark was set. */
-    boolean wasUnderMark;
+    
 
     private Stay stay = new Stay();
 
@@ -90,7 +90,7 @@ final class TrackedVm {
         SeenVm before = record();
         if (before == null || before.record().generation() != found.record().generation()) {
             stay = new Stay();
-            saver = saver == Saver.OTHERS ? Saver.AS_RECORDED : saver;
+            suspension.ownerChanged();
             handOver.ownerChanged();
         }
         known.found(found, request, self);
@@ -158,7 +158,7 @@ final class TrackedVm {
         return memory.seenAs(state())
                 .shutDown(guest() != null && guest().isShutDown() && !reset.isBegun())
                 .withEnding(ending())
-                .withSession(session.isOpen())
+                .withSession(hasSession)
                 .withLastHere(known.isLastHere());
     }
 
@@ -188,7 +188,7 @@ final class TrackedVm {
                 && guest() == null
                 && !identity.hasLookalike()
                 && !pending.isBusy()
-                && !session.isOpen()
+                && !hasSession
                 && reading.isIdle();
     }
 

@@ -56,7 +56,7 @@ final class UnrecordedRestarts {
         return vm.is(GuestState.OFF)
                 && !core.isBlind(vm)
                 && !vm.pending.isBusy()
-                && !vm.session.isOpen()
+                && !vm.hasSession
                 && !vm.waitsFor().isWaiting()
                 && (!vm.local().isShutDown() || record.spec().restartAfterShutdown())
                 && !core.isHostLeaving

@@ -155,7 +155,7 @@ final class VmReconciler {
     /** A paused guest does not hear a request to shut down. If one resume does not help, it is turned off. */
     private Optional<Duty> resumeToShutDown(TrackedVm vm, SeenVm seen) {
         boolean mayRun =
-                vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.session.isOpen();
+                vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession;
         return mayRun && Duties.isToBeShutDown(seen.record()) && !vm.stay().isResumedToShutDown
                 ? Optional.of(new Duty.Resume())
                 : Optional.empty();

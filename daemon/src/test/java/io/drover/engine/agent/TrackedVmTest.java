@@ -108,9 +108,9 @@ class TrackedVmTest {
         vm.known.assign(new Assignment(ID, 1, 0, AssignmentRole.OWNER));
         assertThat(vm.isOver(later)).as("it is assigned").isFalse();
         vm.known.assign(null);
-        vm.session.began();
+        vm.hasSession = true;
         assertThat(vm.isOver(later)).as("it moves").isFalse();
-        vm.session.ended();
+        vm.hasSession = false;
         vm.reading.begin(7, NOW);
         assertThat(vm.isOver(later)).as("its record is being read").isFalse();
         vm.reading.end();
