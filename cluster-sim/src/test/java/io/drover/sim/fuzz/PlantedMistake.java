@@ -55,8 +55,7 @@ record PlantedMistake(String what, String type, String text, String replacement)
     }
 
     private Path file() {
-        return Path.of("..", "daemon/src/main/java")
-                .resolve((OURS + type).replace('.', '/') + ".java");
+        return Path.of("..", "daemon/src/main/java").resolve((OURS + type).replace('.', '/') + ".java");
     }
 
     private void compile(Path folder) throws IOException {

@@ -9,7 +9,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 /** The searches take an hour. This tells at once when an edit has changed the text that one of them replaces. */
 class PlantedMistakesFitTest {
     static Stream<PlantedMistake> mistakes() {
-        return PlantedMistakesTest.mistakes().map(arguments -> (PlantedMistake) arguments.get()[0]);
+        return PlantedMistakesTest.mistakes()
+                .map(arguments -> (PlantedMistake) arguments.get()[0]);
     }
 
     @ParameterizedTest(name = "{0}")

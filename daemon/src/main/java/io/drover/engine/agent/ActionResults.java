@@ -7,6 +7,7 @@ import io.drover.model.Severity;
 import io.drover.model.Takeover;
 import io.drover.model.VmRecord;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
@@ -50,12 +51,13 @@ final class ActionResults {
     }
 
     void done(TrackedVm vm, long id) {
-        PendingAction action = ended(vm, id);
-        if (action == null) {
+        PendingCall pending = ended(vm, id);
+        if (pending == null) {
             return;
         }
-        becomes(vm, action);
-        if (action.kind() == PendingAction.Kind.SET_ASIDE) {
+        GuestCall call = pending.call();
+        applyResult(vm, call);
+        if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.pauseBecameSave();
             if (vm.suspension.isSavedForLease()) {
                 core.decide(new NodeDecision.NoteHeldForLease(vm.id));
@@ -68,13 +70,13 @@ final class ActionResults {
         vm.stay().trouble = "";
         vm.startWait.end();
         vm.retries.callSucceeded();
-        if (action.kind() == PendingAction.Kind.HAND_OVER) {
+        if (call.kind() == GuestCall.Kind.HAND_OVER) {
             vm.handOver.backOff(core.now);
         }
-        if (!action.what().isEmpty()) {
-            Severity severity = action.isByLease() ? Severity.WARNING : Severity.INFO;
-            String text = action.outcome(core.now) + " on " + core.self;
-            core.tell(Reason.of(severity, action.event(), vm.id, text).on(core.self));
+        if (!call.success().isEmpty()) {
+            Severity severity = call.isSelfFencing() ? Severity.WARNING : Severity.INFO;
+            String text = pending.outcome(core.now) + " on " + core.self;
+            core.tell(Reason.of(severity, call.event(), vm.id, text).on(core.self));
         }
     }
 
@@ -95,38 +97,33 @@ final class ActionResults {
     }
 
     /** Returns the call that a response belongs to, or null if abandoned. Either way, the guest has changed. */
-    private @Nullable PendingAction ended(TrackedVm vm, long id) {
-        PendingAction action = vm.pending.endCall(id);
+    private @Nullable PendingCall ended(TrackedVm vm, long id) {
+        PendingCall pending = vm.pending.endCall(id);
         core.touch(vm);
         core.changed(vm);
         polls.look();
-        if (action != null && action.isOfRecovery()) {
-            reads.read(vm);
+        if (pending == null) {
+            return null;
         }
-        if (action != null && action.kind() == PendingAction.Kind.START) {
+        if (pending.call().isRecovery()) {
+            reads.read(vm);
+        } else if (pending.call().kind() == GuestCall.Kind.START) {
             vm.stay().copy = null;
-        } else if (action != null && action.kind() == PendingAction.Kind.RETIRE) {
+        } else if (pending.call().kind() == GuestCall.Kind.RETIRE) {
             vm.retirement.tried(core.now);
         }
-        return action;
+        return pending;
     }
 
-    private static void becomes(TrackedVm vm, PendingAction action) {
-        switch (action.kind()) {
+    private static void applyResult(TrackedVm vm, GuestCall call) {
+        call.result().ifPresent(vm.identity::becomes);
+        switch (call.kind()) {
             case START, RESTORE -> {
-                vm.identity.becomes(GuestState.RUNNING);
                 vm.hasRun = true;
                 vm.memory = vm.memory.withStartable(false);
             }
-            case RESUME, RECOVERY_RESUME -> vm.identity.becomes(GuestState.RUNNING);
-            case PAUSE -> vm.identity.becomes(GuestState.PAUSED);
-            case SAVE, SET_ASIDE -> vm.identity.becomes(GuestState.SAVED);
-            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF -> {
-                vm.identity.becomes(GuestState.OFF);
-                // This stop is not a VM failure, and the VM may be asked to run again.
-                vm.memory = vm.memory.withStartable(true);
-            }
-            case RESET -> vm.identity.becomes(GuestState.OFF);
+            // This stop is not a VM failure, and the VM may be asked to run again.
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE -> vm.memory = vm.memory.withStartable(true);
             case FORGET -> vm.identity.forget();
             case RECOVERY_DESTROY -> {
                 // An incomplete copy proves nothing: a late call may have prepared it after the guest had run here.
@@ -135,74 +132,75 @@ final class ActionResults {
                 }
                 vm.identity.forget();
             }
-            case HAND_OVER, TAKE_OVER, RETIRE, TRY_DISKS, RECOVERY_ABANDON, STORE, RECOVERY_WRITE -> {
-                /* A look will tell. */
-            }
+            default -> {}
         }
     }
 
     void failed(TrackedVm vm, long id, FailureKind kind, String text, String remedy) {
-        PendingAction action = ended(vm, id);
-        if (action == null || kind == FailureKind.NO_LEASE || action.kind() == PendingAction.Kind.TRY_DISKS) {
+        PendingCall pending = ended(vm, id);
+        if (pending == null || kind == FailureKind.NO_LEASE || pending.call().kind() == GuestCall.Kind.TRY_DISKS) {
             return;
         }
-        if (action.kind() == PendingAction.Kind.RETIRE) {
-            notRetired(vm, text + (remedy.isEmpty() ? "" : "; " + remedy));
+        GuestCall call = pending.call();
+        String why = text + (remedy.isEmpty() ? "" : "; " + remedy);
+        if (call.kind() == GuestCall.Kind.RETIRE) {
+            notRetired(vm, call, why);
             return;
         }
-        if (action.isStart() && obstacles.waits(vm, kind, text)) {
+        if (call.isStart() && obstacles.waits(vm, kind, text)) {
             if (obstacles.isInVain(vm, kind)) {
                 note(vm, record -> core.duties.heldUp(record, text, core.now));
             }
             return;
         }
         vm.startWait.end();
-        boolean isHandOver = action.kind() == PendingAction.Kind.HAND_OVER;
+        boolean isHandOver = call.kind() == GuestCall.Kind.HAND_OVER;
         boolean isNews =
-                !(action.isByLease() || isHandOver) || !vm.stay().trouble.equals(text);
+                !(call.isSelfFencing() || isHandOver) || !vm.stay().trouble.equals(text);
         vm.stay().trouble = text;
         if (isNews) {
-            core.tell(
-                    action.isByLease() ? Severity.ERROR : Severity.WARNING,
-                    EventKind.VM,
-                    vm.id,
-                    action.failure() + " on " + core.self + ": " + text + (remedy.isEmpty() ? "" : "; " + remedy));
+            tellFailure(vm, call, why);
         }
-        if (action.isByLease()) {
-            selfFenceAgain(vm, action);
+        if (call.isSelfFencing()) {
+            selfFenceAgain(vm, call);
             return;
         }
         if (isHandOver) {
             vm.handOver.backOff(core.now);
             return;
         }
-        Duration pause = action.kind() == PendingAction.Kind.STOP_COPY ? vm.retries.copyNotStopped() : BACK_OFF;
+        Duration pause = call.kind() == GuestCall.Kind.TURN_OFF_COPY ? vm.retries.copyNotStopped() : BACK_OFF;
         vm.memory = vm.memory.withNotBefore(core.in(pause));
-        if (action.isStart()) {
+        if (call.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
             note(vm, record -> core.duties.failed(record, text, core.settings, core.now));
-        } else if (action.kind() == PendingAction.Kind.SAVE) {
+        } else if (call.kind() == GuestCall.Kind.SAVE) {
             runsOn(vm, text);
         }
     }
 
-    private void notRetired(TrackedVm vm, String why) {
+    private void tellFailure(TrackedVm vm, GuestCall call, String why) {
+        Severity severity = call.isSelfFencing() ? Severity.ERROR : Severity.WARNING;
+        core.tell(severity, EventKind.VM, vm.id, call.failure() + " on " + core.self + ": " + why);
+    }
+
+    private void notRetired(TrackedVm vm, GuestCall call, String why) {
         if (!vm.whyNotRetired.equals(why)) {
-            core.tell(Severity.WARNING, EventKind.VM, vm.id, "keeps a stale registration on " + core.self + ": " + why);
+            tellFailure(vm, call, why);
         }
         vm.whyNotRetired = why;
     }
 
-    private void selfFenceAgain(TrackedVm vm, PendingAction action) {
-        boolean isPause = action.kind() == PendingAction.Kind.PAUSE;
+    private void selfFenceAgain(TrackedVm vm, GuestCall call) {
+        boolean isPause = call.kind() == GuestCall.Kind.PAUSE_FOR_LEASE;
         if (isPause) {
             vm.escalation.pauseFailed();
         }
-        if (isPause || action.kind() == PendingAction.Kind.SET_ASIDE) {
+        if (isPause || call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             // The call may still take effect long after it was abandoned, and the next agent must know it for ours.
             core.lease.keepMark(core.in(Timeouts.CALL));
         }
-        if (action.kind() == PendingAction.Kind.SET_ASIDE) {
+        if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.retrySaveAt(core.in(SAVE_AGAIN));
         } else if (isPause && core.lease.hasEnded(core.now) && !core.lease.isYetToCome()) {
             vm.escalation.retryAt(core.now);
@@ -231,26 +229,27 @@ final class ActionResults {
     }
 
     void committed(TrackedVm vm, long id, SeenVm written) {
-        PendingAction action = vm.pending.endWrite(id);
-        if (action == null) {
+        PendingWrite pending = vm.pending.endWrite(id);
+        if (pending == null) {
             reads.read(vm);
             return;
         }
         reads.keep(vm, written, id);
         core.changed(vm);
-        if (action.recovery().isPresent()) {
-            recoveries.written(vm, action);
-        } else {
-            stored(vm, action, action.seen().orElseThrow(), action.store().orElseThrow());
+        if (pending instanceof PendingWrite.OfRecovery recovery) {
+            recoveries.written(vm, recovery.write());
+        } else if (pending instanceof PendingWrite.OfDuty write) {
+            stored(vm, write);
         }
     }
 
-    private void stored(TrackedVm vm, PendingAction action, SeenVm before, Duty.Store store) {
-        boolean isCounted = Actions.isCounted(before, store);
+    private void stored(TrackedVm vm, PendingWrite.OfDuty write) {
+        Duty.Store store = write.store();
+        boolean isCounted = Actions.isCounted(write.before(), store);
         if (isCounted) {
             vm.memory = vm.memory.withStartable(true);
         }
-        if (!action.what().isEmpty() || store.next().failed()) {
+        if (!write.what().isEmpty() || store.next().failed()) {
             core.tell(isCounted ? Severity.WARNING : Severity.INFO, store.event(), vm.id, store.why());
         }
     }
@@ -262,21 +261,21 @@ final class ActionResults {
 
     /** Abandons calls and writes that have timed out. */
     void tick(TrackedVm vm) {
-        PendingAction call = vm.pending.call();
-        if (call != null && isGivenUp(call)) {
+        PendingCall call = vm.pending.call();
+        if (call != null && hasPassed(call.timesOutAt())) {
             failed(vm, call.id(), FailureKind.HOST_SILENT, NO_ANSWER, "");
         }
-        PendingAction cut = vm.pending.cut();
-        if (cut != null && isGivenUp(cut)) {
+        PendingCall cut = vm.pending.cut();
+        if (cut != null && hasPassed(cut.timesOutAt())) {
             failed(vm, cut.id(), FailureKind.HOST_SILENT, NO_ANSWER, "");
         }
-        PendingAction write = vm.pending.write();
-        if (write != null && isGivenUp(write)) {
+        PendingWrite write = vm.pending.write();
+        if (write != null && hasPassed(write.timesOutAt())) {
             notCommitted(vm, write.id());
         }
     }
 
-    private boolean isGivenUp(PendingAction action) {
-        return !core.now.isBefore(action.givenUpAt());
+    private boolean hasPassed(Instant deadline) {
+        return !core.now.isBefore(deadline);
     }
 }

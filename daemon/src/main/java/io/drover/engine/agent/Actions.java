@@ -1,18 +1,12 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
-import io.drover.model.Grounds;
-import io.drover.model.GuestControl;
 import io.drover.model.Phase;
-import io.drover.model.Takeover;
 import io.drover.model.VmRecord;
-import java.time.Duration;
+import java.util.Optional;
 
 /** Issues actions: one write and one hypervisor call at a time per VM. */
 final class Actions {
-
-    /** Added to the usual call timeout, because a definition's files may be as large as the VM's memory. */
-    private static final Duration COPYING = Duration.ofMinutes(30);
 
     private final CoreState core;
 
@@ -26,59 +20,32 @@ final class Actions {
         return !store.next().failures().equals(seen.record().failures());
     }
 
-    /** Calls the hypervisor for something that can be undone. */
-    void call(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace) {
-        if (kind == PendingAction.Kind.SAVE || kind == PendingAction.Kind.SET_ASIDE) {
-            vm.suspension.saveRequestedAt(core.now);
-        } else if (kind == PendingAction.Kind.HAND_OVER) {
-            vm.handOver.begins(core.now);
+    /**
+     * Calls the hypervisor. Every call of the core passes through here.
+     *
+     * @throws IllegalStateException if the call needs the lease and the node does not hold it
+     */
+    void call(TrackedVm vm, GuestCall call) {
+        if (call.precondition().needsLease() && !core.lease.mayBegin()) {
+            throw new IllegalStateException(call.kind() + " of vm " + vm.id + " without the lease");
         }
-        core.decide(decision(vm, begin(vm, kind, what, grace), kind));
-    }
-
-    /** Stops a guest. Only {@link PendingAction.Kind#TURN_OFF} may overlap another call for it. */
-    void stop(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace, Grounds grounds) {
-        core.decide(new NodeDecision.Stop(vm.id, begin(vm, kind, what, grace), grace, grounds));
-    }
-
-    /** Removes a copy that does not run. */
-    void forget(TrackedVm vm, PendingAction.Kind kind, Grounds grounds) {
-        core.decide(new NodeDecision.Forget(vm.id, begin(vm, kind, "", Duration.ZERO), grounds));
-    }
-
-    void takeOver(TrackedVm vm, Takeover request) {
-        vm.stay().askedTakeover = request;
-        core.decide(new NodeDecision.TakeOver(vm.id, begin(vm, PendingAction.Kind.TAKE_OVER, "", COPYING), request));
-    }
-
-    private long begin(TrackedVm vm, PendingAction.Kind kind, String what, Duration grace) {
+        Optional<VmRecord> record = Optional.ofNullable(vm.record()).map(SeenVm::record);
+        switch (call.kind()) {
+            case RESUME ->
+                vm.stay().isResumedToShutDown =
+                        record.filter(Duties::isToBeShutDown).isPresent();
+            case TRY_DISKS -> vm.retries.triesDisks(core.now);
+            case RESET -> vm.reset.begin();
+            case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now);
+            case HAND_OVER -> vm.handOver.begins(core.now);
+            case TAKE_OVER -> vm.stay().askedTakeover = call.takeover().orElseThrow();
+            default -> {}
+        }
         long id = core.nextId();
-        vm.pending.begin(PendingAction.call(id, kind, what, core.in(Timeouts.CALL.plus(grace))));
-        return id;
-    }
-
-    private static NodeDecision decision(TrackedVm vm, long id, PendingAction.Kind kind) {
-        return switch (kind) {
-            case START ->
-                new NodeDecision.Start(vm.id, id, vm.seenRecord().record().spec());
-            case RESTORE -> new NodeDecision.Control(vm.id, id, GuestControl.RESTORE);
-            case RESUME, RECOVERY_RESUME, TRY_DISKS -> new NodeDecision.Control(vm.id, id, GuestControl.RESUME);
-            case PAUSE -> new NodeDecision.Control(vm.id, id, GuestControl.PAUSE);
-            case SAVE, SET_ASIDE -> new NodeDecision.Control(vm.id, id, GuestControl.SAVE);
-            case SHUT_DOWN, STOP, STOP_COPY, TURN_OFF, RESET, FORGET, RECOVERY_DESTROY ->
-                throw new AssertionError("needs grounds: " + kind);
-            case HAND_OVER ->
-                new NodeDecision.HandOver(
-                        vm.id,
-                        id,
-                        vm.seenRecord().record().phase().node().orElseThrow(),
-                        vm.seenRecord().record().spec());
-            case RETIRE ->
-                new NodeDecision.Retire(vm.id, id, vm.seenRecord().record().spec());
-            case TAKE_OVER -> throw new AssertionError("needs a request: " + kind);
-            case RECOVERY_ABANDON -> new NodeDecision.AbandonSending(vm.id, id);
-            case STORE, RECOVERY_WRITE -> throw new AssertionError("not a call: " + kind);
-        };
+        if (!call.isBackground()) {
+            vm.pending.begin(new PendingCall(id, call, core.now));
+        }
+        core.decide(new NodeDecision.Call(vm.id, id, call, record));
     }
 
     /**
@@ -87,17 +54,15 @@ final class Actions {
      * @param what the message to report once it is stored; empty if already reported
      */
     void store(TrackedVm vm, SeenVm seen, Duty.Store store, String what) {
-        PendingAction action = PendingAction.store(core.nextId(), seen, store, what, core.in(Timeouts.RESPONSE));
-        write(vm, action, seen, store.next());
+        write(vm, new PendingWrite.OfDuty(core.nextId(), core.now, seen, store, what), seen, store.next());
     }
 
     /** Writes what a recovery has decided. */
     void recover(TrackedVm vm, SeenVm seen, Recovery.Write write) {
-        PendingAction action = PendingAction.recovery(core.nextId(), seen, write, core.in(Timeouts.RESPONSE));
-        write(vm, action, seen, write.next());
+        write(vm, new PendingWrite.OfRecovery(core.nextId(), core.now, write), seen, write.next());
     }
 
-    private void write(TrackedVm vm, PendingAction action, SeenVm seen, VmRecord next) {
+    private void write(TrackedVm vm, PendingWrite action, SeenVm seen, VmRecord next) {
         // The guest is off because it has not started here yet, or possibly because of self-fencing. Whatever the
         // write's outcome, its next start is not a restart.
         boolean isNew = seen.record().phase() instanceof Phase.Assigned || (vm.isOff() && core.lease.wasEverMarked());

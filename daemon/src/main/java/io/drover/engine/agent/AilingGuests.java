@@ -3,7 +3,6 @@ package io.drover.engine.agent;
 import io.drover.model.Grounds;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
-import io.drover.model.TimeOrder;
 import io.drover.model.Vitals;
 import java.util.Optional;
 
@@ -36,19 +35,19 @@ final class AilingGuests {
         }
         boolean isWanted = core.isPlacedHere(seen) && Duties.isToRun(seen.record());
         if (isOrdered && isWanted && vm.is(Vitals.SILENT) && core.lease.mayBegin()) {
-            return Optional.of(new Duty.Reset());
+            return Optional.of(GuestCall.of(GuestCall.Kind.RESET, Grounds.SILENT));
         }
         // Hyper-V resumes its guests by itself when their disks are back.
         if (!vm.is(Vitals.STALLED) || !vm.is(GuestState.PAUSED) || core.hasRegistrations) {
             return Optional.empty();
         }
         if (seen.record().phase() instanceof Phase.Assigned && !clustered.isOfOthers(vm)) {
-            return Optional.of(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
+            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         if (isWanted && core.now.isBefore(vm.retries.diskTryAt())) {
             vm.evaluateBy(vm.retries.diskTryAt());
             return Optional.empty();
         }
-        return isWanted ? Optional.of(new Duty.TryDisks()) : Optional.empty();
+        return isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.TRY_DISKS)) : Optional.empty();
     }
 }

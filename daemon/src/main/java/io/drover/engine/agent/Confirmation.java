@@ -16,8 +16,6 @@ final class Confirmation {
     private State state = State.NONE;
     private @Nullable Duty duty;
 
-    
-
     void ask(Duty due) {
         state = State.ASKED;
         duty = due;

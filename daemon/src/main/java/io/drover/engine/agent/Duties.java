@@ -74,7 +74,7 @@ public final class Duties {
             // Another node that has had the VM since may have changed its disks. What that node has saved arrives
             // after the claim.
             return guest.state().equals(Optional.of(GuestState.SAVED)) && !guest.isLastHere()
-                    ? Optional.of(new Duty.Forget())
+                    ? Optional.of(GuestCall.of(GuestCall.Kind.FORGET, Grounds.OTHER_OWNER))
                     : Optional.of(new Duty.Store(record.claimedBy(self, incarnation), "is accepted by " + self));
         } else if (record.phase() instanceof Phase.Placed placed
                 && placed.owner().equals(self)) {
@@ -95,7 +95,7 @@ public final class Duties {
         boolean isSaved = guest.state().filter(GuestState.SAVED::equals).isPresent();
         boolean isExpected = isSaved && guest.isLastHere() && record.phase() instanceof Phase.Placed;
         boolean mayGo = !guest.hasSession() && (isOff || isExpected);
-        return mayGo ? owner.map(Duty.HandOver::new) : Optional.empty();
+        return mayGo ? owner.map(GuestCall::handOver) : Optional.empty();
     }
 
     /** Returns whether a later process of this node owns the VM. If so, this one is about to exit. */
@@ -118,7 +118,7 @@ public final class Duties {
             return starting(record, guest, settings, now);
         }
         return switch (guest.state().get()) {
-            case SAVED -> Optional.of(new Duty.Restore());
+            case SAVED -> Optional.of(GuestCall.of(GuestCall.Kind.RESTORE));
             case RUNNING -> record.storageMove().map(Duty.MoveStorage::new);
             // A paused guest was paused deliberately: report it, but leave it alone.
             case PAUSED, OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();
@@ -134,21 +134,23 @@ public final class Duties {
         boolean off = guest.state().isEmpty() || guest.state().get() == GuestState.OFF;
         boolean parks = record.isParked() && record.desired() == DesiredState.RUNNING;
         if (parks && !off) {
-            return guest.state().get() == GuestState.SAVED ? Optional.empty() : Optional.of(new Duty.Save());
+            return guest.state().get() == GuestState.SAVED
+                    ? Optional.empty()
+                    : Optional.of(GuestCall.of(GuestCall.Kind.SAVE));
         }
         if (off || guest.state().get() == GuestState.SAVED) {
             return Optional.of(new Duty.Store(off(record), "is off"));
         }
         boolean executes = guest.state().get() == GuestState.RUNNING;
         if (hasRegistrations && isToBeSaved(record)) {
-            return Optional.of(new Duty.Save());
+            return Optional.of(GuestCall.of(GuestCall.Kind.SAVE));
         }
         boolean turnOff =
                 record.stopRequest().filter(request -> request.turnOff()).isPresent() || !executes;
         // An operator's turn-off also makes the VM stay off.
         boolean isForStorage = record.desired() == DesiredState.RUNNING
                 && record.stopRequest().filter(StopRequest::turnOff).isPresent();
-        return Optional.of(new Duty.Stop(
+        return Optional.of(GuestCall.stop(
                 turnOff ? Duration.ZERO : settings.shutdownTimeout(),
                 isForStorage ? Grounds.STORAGE_LOST : Grounds.STOP_REQUESTED));
     }
@@ -180,7 +182,7 @@ public final class Duties {
             return Optional.empty();
         }
         if (guest.startable()) {
-            return Optional.of(new Duty.Start());
+            return Optional.of(GuestCall.of(GuestCall.Kind.START));
         }
         if (guest.isShutDown() && !record.spec().restartAfterShutdown()) {
             VmRecord off = record.withDesired(DesiredState.OFF).stopped(self);
@@ -279,16 +281,22 @@ public final class Duties {
         }
         boolean others = record.phase() instanceof Phase.Placed || record.phase() instanceof Phase.Migrating;
         if (isLeftOver(record, guest, now) && guest.state().get() == GuestState.RUNNING) {
-            return Optional.of(new Duty.TurnOffCopy(Grounds.STOP_REQUESTED));
+            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.STOP_REQUESTED));
         }
         if (isBack(record) && guest.state().get() == GuestState.RUNNING) {
             return Optional.of(new Duty.Store(
                     record.assignedTo(self).claimedBy(self, incarnation), "runs here again, as desired"));
         }
         return switch (guest.state().get()) {
-            case RUNNING, PAUSED -> others ? Optional.of(new Duty.TurnOffCopy(Grounds.OTHER_OWNER)) : Optional.empty();
+            case RUNNING, PAUSED ->
+                others
+                        ? Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER))
+                        : Optional.empty();
             // Once the VM has run elsewhere, its saved memory no longer matches its disks. Until then it may be needed.
-            case SAVED -> others || wasElsewhere(record) ? Optional.of(new Duty.Forget()) : Optional.empty();
+            case SAVED ->
+                others || wasElsewhere(record)
+                        ? Optional.of(GuestCall.of(GuestCall.Kind.FORGET, Grounds.OTHER_OWNER))
+                        : Optional.empty();
             case OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();
         };
     }

@@ -1,9 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.engine.guard.GuardWatch;
-import io.drover.model.TimeOrder;
 import java.time.Instant;
-import java.util.Optional;
 
 /** How far self-fencing has come with pausing a guest. It begins anew when the guest stands still, or may run. */
 final class Escalation {
@@ -21,7 +18,6 @@ final class Escalation {
     private State state = State.NONE;
     private Instant graceUntil = Instant.MIN;
     private Instant nextTryAt = Instant.MIN;
-    
 
     State state() {
         return state;
@@ -57,8 +53,6 @@ final class Escalation {
         nextTryAt = at;
     }
 
-    
-
     boolean hasFailedPause() {
         return state == State.PAUSE_FAILED;
     }
@@ -70,6 +64,4 @@ final class Escalation {
     Instant nextTryAt() {
         return nextTryAt;
     }
-
-    
 }

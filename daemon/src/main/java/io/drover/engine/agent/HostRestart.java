@@ -4,7 +4,6 @@ import io.drover.model.DesiredState;
 import io.drover.model.OutsideAct;
 import io.drover.model.OutsideAct.Kind;
 import io.drover.model.Phase;
-import io.drover.model.TimeOrder;
 import io.drover.model.VmRecord;
 import java.time.Instant;
 import java.util.Optional;

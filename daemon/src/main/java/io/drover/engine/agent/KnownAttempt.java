@@ -28,8 +28,6 @@ final class KnownAttempt {
     private Instant since = Instant.MIN;
     private LocalGuest.@Nullable Attempt withoutSource;
 
-    
-
     /** Notes that the VM is in the first assignments that this process reads. */
     void inherit() {
         if (state == State.NONE) {

@@ -93,8 +93,8 @@ public final class NodeCore {
         reads = new RecordReads(core, clustered, new UnrecordedRestarts(core, actions));
         polls = new GuestPolls(core, clustered, reads);
         Recoveries recoveries = new Recoveries(core, actions);
-        obstacles = new StartObstacles(core);
-        takeovers = new Takeovers(core);
+        obstacles = new StartObstacles(core, actions);
+        takeovers = new Takeovers(core, actions);
         results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, takeovers);
         selfFencing = new SelfFencing(core, clustered, actions);
         starts = new StartQueue(core);

@@ -1,23 +1,16 @@
 package io.drover.engine.agent;
 
-import io.drover.model.Grounds;
-import io.drover.model.GuestControl;
-import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.ProtectedGuests;
 import io.drover.model.Reason;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
-import java.time.Duration;
+import java.util.Optional;
 
 /**
  * An action requested by a {@link NodeCore}. Decisions in a list are started in order. A decision with an id is
  * answered by an event with the same id. Ids increase and are never reused.
- *
- * <p>Each VM has at most one write and one hypervisor call in progress, with one exception: {@link Control} with
- * {@link GuestControl#PAUSE}, and {@link Stop} without grace, may overlap another call for the same guest.
  */
 public sealed interface NodeDecision {
     /** Read a record: {@link NodeEvent.AssignmentsRead} and so on, or {@link NodeEvent.NotRead}. */
@@ -32,9 +25,6 @@ public sealed interface NodeDecision {
     /** Read the definitions of the host's VMs: {@link NodeEvent.Surveyed}. */
     record TakeSurvey(long id) implements NodeDecision {}
 
-    /** Have the file servers close the files that the VM's dead host holds open. Not answered. */
-    record CloseHandles(VmSpec spec) implements NodeDecision {}
-
     /**
      * Write a VM's record, in one transaction with the assignments, if its version is unchanged.
      *
@@ -43,20 +33,21 @@ public sealed interface NodeDecision {
     record Commit(VmId vm, long id, SeenVm seen, VmRecord next) implements NodeDecision {}
 
     /**
-     * Start a guest. Fails with {@link FailureKind#NO_LEASE} unless the lease was held continuously from the decision
-     * to the call.
-     */
-    record Start(VmId vm, long id, VmSpec spec) implements NodeDecision {}
-
-    /** Change a guest's run state. {@code RESUME} and {@code RESTORE} need the lease, as a start does. */
-    record Control(VmId vm, long id, GuestControl action) implements NodeDecision {}
-
-    /**
-     * Stop a guest.
+     * Call the hypervisor: {@link NodeEvent.Done}, {@link NodeEvent.TakenOver} or {@link NodeEvent.Failed}, unless it is
+     * a background call. One that makes a guest run or deletes files fails with {@link FailureKind#NO_LEASE} unless the
+     * lease was held continuously since the decision.
      *
-     * @param grace how long it has to shut down; zero turns it off immediately
+     * @param record the VM's record; may be empty for a call that needs only the VM's name
      */
-    record Stop(VmId vm, long id, Duration grace, Grounds grounds) implements NodeDecision {}
+    record Call(VmId vm, long id, GuestCall call, Optional<VmRecord> record) implements NodeDecision {
+        public VmSpec spec() {
+            return record.orElseThrow().spec();
+        }
+
+        public long generation() {
+            return record.orElseThrow().generation();
+        }
+    }
 
     /**
      * Cancel a stop in progress. A guest that has not shut down yet is left as it is.
@@ -64,32 +55,6 @@ public sealed interface NodeDecision {
      * @param id the id of the stop
      */
     record CallOff(long id) implements NodeDecision {}
-
-    /** Destroy the local remains of a guest that is not running here. */
-    record Forget(VmId vm, long id, Grounds grounds) implements NodeDecision {}
-
-    /**
-     * Hand the registration of a guest that is off or saved over to another host. That host is checked first, and
-     * nothing happens if it already has the VM.
-     *
-     * @param owner the VM's owner according to its record
-     */
-    record HandOver(VmId vm, long id, NodeId owner, VmSpec spec) implements NodeDecision {}
-
-    /** Copy a VM's definition: {@link NodeEvent.TakenOver} or {@link NodeEvent.Failed}. */
-    record TakeOver(VmId vm, long id, Takeover request) implements NodeDecision {}
-
-    /** Remove this host's registration of an earlier definition, if that is safe. Needs the lease, as a start does. */
-    record Retire(VmId vm, long id, VmSpec spec) implements NodeDecision {}
-
-    /** Move a running VM's definition into a folder of its own. Not answered: a poll shows the new place. */
-    record Separate(VmSpec spec, long generation) implements NodeDecision {}
-
-    /** Clear away what takeovers have left of a VM that runs here. Needs the lease. Not answered. */
-    record Tidy(VmSpec spec, long generation) implements NodeDecision {}
-
-    /** Abort an outgoing migration that an earlier process began. */
-    record AbandonSending(VmId vm, long id) implements NodeDecision {}
 
     /**
      * Start a session that sends a guest. {@link NodeEvent.MigrationEnded} always follows eventually, even if the

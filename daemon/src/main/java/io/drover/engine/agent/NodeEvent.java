@@ -156,7 +156,7 @@ public sealed interface NodeEvent {
     /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 
-    /** A {@link NodeDecision.TakeOver} succeeded. */
+    /** A {@link GuestCall.Kind#TAKE_OVER} succeeded. */
     record TakenOver(VmId vm, long id, Takeover.Result result) implements NodeEvent {}
 
     /**

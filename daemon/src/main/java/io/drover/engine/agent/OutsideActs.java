@@ -145,8 +145,7 @@ final class OutsideActs {
         if (phase.nodes().contains(core.self) && !(phase instanceof Phase.Placed)) {
             vm.presence.expected();
         }
-        if (vm.hasSession
-                || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
+        if (vm.hasSession || (phase instanceof Phase.Migrating && phase.nodes().contains(core.self))) {
             return Optional.empty();
         } else if (core.isPlacedHere(seen)) {
             return asOwner(vm, record, isHeld);
@@ -184,7 +183,7 @@ final class OutsideActs {
         vm.reading.plan(core.in(READ_EVERY));
         boolean isDoubled = record.outsideAct().equals(Optional.of(new OutsideAct(Kind.DOUBLED, core.self)));
         return isDoubled && !vm.is(GuestState.SAVED) && !record.spec().isWatched()
-                ? Optional.of(new Duty.TurnOffCopy(Grounds.OWNER_HAS_IT))
+                ? Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OWNER_HAS_IT))
                 : LEAVE_ALONE;
     }
 

@@ -4,36 +4,38 @@ import io.drover.model.TimeOrder;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
-/** What is under way for one VM: at most one write, one hypervisor call, and one turn-off that does not wait for it. */
+/**
+ * What is under way for one VM: at most one write, one hypervisor call, and one turn-off that does not wait for that call.
+ * Beginning a second one throws {@link IllegalStateException}, because the answer to the first would be lost.
+ */
 final class PendingActions {
-    private @Nullable PendingAction write;
-    private @Nullable PendingAction call;
-    private @Nullable PendingAction cut;
+    private @Nullable PendingWrite write;
+    private @Nullable PendingCall call;
+    private @Nullable PendingCall cut;
 
-    /**
-     * Notes a request.
-     *
-     * @throws IllegalStateException if its place is taken, because the answer to the other request would be lost
-     */
-    void begin(PendingAction action) {
-        switch (action.kind()) {
-            case STORE, RECOVERY_WRITE -> write = inPlaceOf(write, action);
-            case TURN_OFF -> cut = inPlaceOf(cut, action);
-            default -> call = inPlaceOf(call, action);
+    void begin(PendingWrite next) {
+        write = inPlaceOf(write, next);
+    }
+
+    void begin(PendingCall next) {
+        if (next.call().kind() == GuestCall.Kind.TURN_OFF_FOR_LEASE) {
+            cut = inPlaceOf(cut, next);
+        } else {
+            call = inPlaceOf(call, next);
         }
     }
 
-    private static PendingAction inPlaceOf(@Nullable PendingAction pending, PendingAction next) {
+    private static <T> T inPlaceOf(@Nullable T pending, T next) {
         if (pending != null) {
-            throw new IllegalStateException(next.kind() + " during " + pending.kind() + " (expected: one at a time)");
+            throw new IllegalStateException(next + " during " + pending + " (expected: one at a time)");
         }
         return next;
     }
 
     /** Ends the call or turn-off that an answer belongs to. Returns it, or null if it has ended before. */
     @Nullable
-    PendingAction endCall(long id) {
-        PendingAction ended = null;
+    PendingCall endCall(long id) {
+        PendingCall ended = null;
         if (call != null && call.id() == id) {
             ended = call;
             call = null;
@@ -46,8 +48,8 @@ final class PendingActions {
 
     /** Ends the write that an answer belongs to. Returns it, or null if it has ended before. */
     @Nullable
-    PendingAction endWrite(long id) {
-        PendingAction ended = null;
+    PendingWrite endWrite(long id) {
+        PendingWrite ended = null;
         if (write != null && write.id() == id) {
             ended = write;
             write = null;
@@ -56,17 +58,17 @@ final class PendingActions {
     }
 
     @Nullable
-    PendingAction write() {
+    PendingWrite write() {
         return write;
     }
 
     @Nullable
-    PendingAction call() {
+    PendingCall call() {
         return call;
     }
 
     @Nullable
-    PendingAction cut() {
+    PendingCall cut() {
         return cut;
     }
 
@@ -80,19 +82,20 @@ final class PendingActions {
     }
 
     boolean isShuttingDown() {
-        return call != null && call.isStop();
+        return call != null && call.call().isStop();
     }
 
     boolean isStarting() {
-        return call != null && call.isStart();
+        return call != null && call.call().isStart();
     }
 
     /** Returns when the first request times out, or {@link Instant#MAX} if there is none. */
     Instant dueAt() {
-        return TimeOrder.earlier(givenUpAt(write), TimeOrder.earlier(givenUpAt(call), givenUpAt(cut)));
+        Instant calls = TimeOrder.earlier(timesOutAt(call), timesOutAt(cut));
+        return write == null ? calls : TimeOrder.earlier(write.timesOutAt(), calls);
     }
 
-    private static Instant givenUpAt(@Nullable PendingAction action) {
-        return action == null ? Instant.MAX : action.givenUpAt();
+    private static Instant timesOutAt(@Nullable PendingCall pending) {
+        return pending == null ? Instant.MAX : pending.timesOutAt();
     }
 }

@@ -24,8 +24,6 @@ final class Presence {
     /** Only reads with a higher id began after a poll found the guest registered or started. */
     private long appearedAt;
 
-    
-
     /** Notes that a poll after the first has found a new guest. */
     void arrived(long lastId) {
         state = State.ARRIVED;

@@ -20,8 +20,6 @@ final class Reading {
     private long id;
     private Instant dueAt = Instant.MAX;
 
-    
-
     /** Notes that a new answer is needed. Returns whether a read may begin now. */
     boolean want() {
         if (isUnderWay()) {

@@ -37,10 +37,10 @@ final class Recoveries {
         Recovery.Situation situation = situation(vm, seen);
         Recovery.Verdict verdict = Recovery.decide(core.self, core.incarnation, seen.record(), situation);
         if (verdict instanceof Recovery.Abandon) {
-            actions.call(vm, PendingAction.Kind.RECOVERY_ABANDON, "", Duration.ZERO);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_ABANDON));
         } else if (verdict instanceof Recovery.Destroy destroy) {
             tell(vm, Severity.INFO, "a copy is destroyed: " + destroy.why());
-            actions.forget(vm, PendingAction.Kind.RECOVERY_DESTROY, Grounds.LEFT_BY_MOVE);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_DESTROY, Grounds.LEFT_BY_MOVE));
         } else if (verdict instanceof Recovery.Write write && isAllowed(seen, write)) {
             if (write.isNote() && seen.record().phase() instanceof Phase.Migrating migrating) {
                 core.decide(new NodeDecision.VoidAttempt(vm.id, migrating.operation(), migrating.attempt()));
@@ -80,8 +80,7 @@ final class Recoveries {
     }
 
     /** Continues after a recovery's write has been stored. */
-    void written(TrackedVm vm, PendingAction action) {
-        Recovery.Write write = action.recovery().orElseThrow();
+    void written(TrackedVm vm, Recovery.Write write) {
         tell(
                 vm,
                 Severity.WARNING,
@@ -91,7 +90,7 @@ final class Recoveries {
                 && core.lease.mayBegin()
                 && core.lease.isFresh(vm.known.request())
                 && isUnchanged(vm, write)) {
-            actions.call(vm, PendingAction.Kind.RECOVERY_RESUME, "", Duration.ZERO);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.RECOVERY_RESUME));
         }
     }
 

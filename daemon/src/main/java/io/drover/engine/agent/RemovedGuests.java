@@ -1,7 +1,6 @@
 package io.drover.engine.agent;
 
 import io.drover.model.GuestState;
-import java.time.Duration;
 
 /**
  * Lets a guest run again that was paused or saved for the lease, and whose VM was removed from the cluster meanwhile.
@@ -37,8 +36,8 @@ final class RemovedGuests {
             reads.read(vm);
         } else if (core.lease.mayBegin()) {
             vm.known.letGo();
-            PendingAction.Kind call = isSaved ? PendingAction.Kind.RESTORE : PendingAction.Kind.RESUME;
-            actions.call(vm, call, "is no longer in the cluster, and runs on", Duration.ZERO);
+            GuestCall call = GuestCall.of(isSaved ? GuestCall.Kind.RESTORE : GuestCall.Kind.RESUME);
+            actions.call(vm, call.reportedAs("is no longer in the cluster, and runs on"));
         }
     }
 }

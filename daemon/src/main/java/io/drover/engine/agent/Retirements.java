@@ -6,7 +6,6 @@ import io.drover.model.Grounds;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Phase;
-import io.drover.model.TimeOrder;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +40,7 @@ final class Retirements {
             return vm.guest() == null && core.isPlacedHere(seen) ? recordMove(vm, record) : Optional.empty();
         }
         if (isLeftInMemory(vm.guest(), record) && !core.isPlacedHere(seen)) {
-            return Optional.of(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
+            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         if (!vm.identity.hasRetired()
                 || (record.phase() instanceof Phase.Migrating
@@ -52,7 +51,7 @@ final class Retirements {
             vm.evaluateBy(vm.retirement.dueAt());
             return Optional.empty();
         }
-        return Optional.of(new Duty.Retire());
+        return Optional.of(GuestCall.of(GuestCall.Kind.RETIRE));
     }
 
     /** Returns whether this host has moved the definition, and has lost its power or the records before it could say so. */

@@ -6,7 +6,6 @@ import io.drover.model.GuestState;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.StopRequest;
-import io.drover.model.TimeOrder;
 import io.drover.model.Vitals;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -99,7 +98,7 @@ final class SelfFencing {
             vm.evaluateBy(vm.suspension.nextSaveAt());
             return false;
         }
-        actions.call(vm, PendingAction.Kind.SET_ASIDE, "is saved, because the lease expired long ago,", Duration.ZERO);
+        actions.call(vm, GuestCall.of(GuestCall.Kind.SAVE_FOR_LEASE));
         return true;
     }
 
@@ -133,7 +132,7 @@ final class SelfFencing {
         if (!vm.pending.isCalling() && isDue(vm)) {
             core.markHold();
             vm.escalation.pauseBegins(core.lease.hasEnded(core.now) ? core.in(graceOf(vm)) : core.now);
-            actions.call(vm, PendingAction.Kind.PAUSE, "is paused because the lease is expiring", Duration.ZERO);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.PAUSE_FOR_LEASE));
         }
     }
 
@@ -149,7 +148,7 @@ final class SelfFencing {
             return;
         }
         core.markHold();
-        actions.stop(vm, PendingAction.Kind.TURN_OFF, "", Duration.ZERO, Grounds.LEASE_ENDED);
+        actions.call(vm, GuestCall.of(GuestCall.Kind.TURN_OFF_FOR_LEASE, Grounds.LEASE_ENDED));
     }
 
     private boolean isDue(TrackedVm vm) {
@@ -201,14 +200,14 @@ final class SelfFencing {
         Phase phase = seen.record().phase();
         boolean isElsewhere = !phase.nodes().contains(core.self) || phase instanceof Phase.Assigned;
         if (isElsewhere) {
-            return Optional.of(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
+            return Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         }
         boolean isTurnedOff =
                 seen.record().stopRequest().filter(StopRequest::turnOff).isPresent();
         // Hyper-V refuses to resume a guest whose storage is away.
         boolean waitsForStorage = vm.is(Vitals.STALLED) && core.hasRegistrations;
         return core.isPlacedHere(seen) && !isTurnedOff && !vm.hasSession && !waitsForStorage
-                ? Optional.of(new Duty.Resume())
+                ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME))
                 : Optional.empty();
     }
 
@@ -218,7 +217,7 @@ final class SelfFencing {
             return;
         }
         for (TrackedVm vm : core.vms.values()) {
-            boolean isUnderWay = vm.pending.isCalling()  || core.isBlind(vm);
+            boolean isUnderWay = vm.pending.isCalling() || core.isBlind(vm);
             if (isUnderWay || needsMark(vm)) {
                 return;
             }

@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-
 /** Whether what polls and surveys have shown of a guest still holds. It compares the ids of requests. */
 final class Sight {
     enum State {

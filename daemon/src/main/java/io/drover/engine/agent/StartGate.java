@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-
 /** Whether a start keeps the start order. Only the coordinator knows, and its word holds for one try. */
 final class StartGate {
     private enum State {
@@ -15,8 +14,6 @@ final class StartGate {
     }
 
     private State state = State.CLOSED;
-
-    
 
     /** Returns whether a VM with dependencies may start. If not, it waits. */
     boolean pass() {

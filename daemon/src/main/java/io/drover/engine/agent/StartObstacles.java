@@ -15,9 +15,11 @@ final class StartObstacles {
     private static final Duration HANDLES_KEPT = Duration.ofMinutes(8);
 
     private final CoreState core;
+    private final Actions actions;
 
-    StartObstacles(CoreState core) {
+    StartObstacles(CoreState core, Actions actions) {
         this.core = core;
+        this.actions = actions;
     }
 
     /** Returns whether a start has failed for a cause outside the VM. If so, the VM waits and is then started again. */
@@ -71,7 +73,7 @@ final class StartObstacles {
         SeenVm seen = vm.record();
         boolean mayStart = seen != null && core.isPlacedHere(seen) && core.lease.mayBegin();
         if (mayStart && vm.startWait.takeTurnToClose(core.now)) {
-            core.decide(new NodeDecision.CloseHandles(vm.seenRecord().record().spec()));
+            actions.call(vm, GuestCall.of(GuestCall.Kind.CLOSE_HANDLES));
         }
     }
 

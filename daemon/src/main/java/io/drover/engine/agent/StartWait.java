@@ -18,8 +18,6 @@ final class StartWait {
     private String awaited = "";
     private Instant closeHandlesAt = Instant.MIN;
 
-    
-
     /**
      * Notes a start that has failed, and returns the pause before the next.
      *

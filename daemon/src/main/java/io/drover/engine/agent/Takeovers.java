@@ -19,13 +19,15 @@ final class Takeovers {
     private static final int TRIES_FOR_HAND_OVER = 5;
 
     private final CoreState core;
+    private final Actions actions;
 
-    Takeovers(CoreState core) {
+    Takeovers(CoreState core, Actions actions) {
         this.core = core;
+        this.actions = actions;
     }
 
     /** Returns what has to be done before a start, or else that start. */
-    Duty before(Duty.Start start, TrackedVm vm, VmRecord record) {
+    Duty before(Duty start, TrackedVm vm, VmRecord record) {
         String definition = record.spec().definition();
         Stay.DefinitionCopy copy = vm.stay().copy;
         boolean isCopyOnRecord = copy != null && copy.target().equals(definition);
@@ -41,7 +43,7 @@ final class Takeovers {
                 .filter(failover -> failover.generation() + 1 >= record.generation())
                 .isPresent();
         boolean awaitsHandOver = !isFailedOver && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
-        return new Duty.TakeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver));
+        return GuestCall.takeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver));
     }
 
     private boolean isCopied(String definition) {
@@ -72,8 +74,7 @@ final class Takeovers {
         Repetition tries = vm.stay().separations;
         if (isSettledHere(vm) && !vm.seenRecord().record().spec().isWatched() && !core.now.isBefore(tries.dueAt())) {
             tries.tried(core.now);
-            VmRecord record = vm.seenRecord().record();
-            core.decide(new NodeDecision.Separate(record.spec(), record.generation()));
+            actions.call(vm, GuestCall.of(GuestCall.Kind.SEPARATE));
         }
     }
 
@@ -82,8 +83,7 @@ final class Takeovers {
         Repetition rounds = vm.stay().tidying;
         if (!core.now.isBefore(rounds.dueAt()) && isSettledHere(vm)) {
             rounds.tried(core.now);
-            VmRecord record = vm.seenRecord().record();
-            core.decide(new NodeDecision.Tidy(record.spec(), record.generation()));
+            actions.call(vm, GuestCall.of(GuestCall.Kind.TIDY));
         }
     }
 

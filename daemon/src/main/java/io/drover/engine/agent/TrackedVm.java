@@ -33,7 +33,6 @@ final class TrackedVm {
     final Sight sight = new Sight();
     final Suspension suspension = new Suspension();
     final Escalation escalation = new Escalation();
-    
 
     // ---- its start
     final StartGate gate = new StartGate();
@@ -56,8 +55,6 @@ final class TrackedVm {
     final PendingActions pending = new PendingActions();
     final CallRetries retries = new CallRetries();
 
-    
-
     /** Until this time, the guest may still act on a cancelled shutdown request. */
     Instant mayShutDownUntil = Instant.MIN;
 
@@ -76,8 +73,6 @@ final class TrackedVm {
 
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;
-
-    
 
     private Stay stay = new Stay();
 

@@ -4,7 +4,6 @@ import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.Severity;
 import io.drover.model.VmRecord;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 
@@ -41,7 +40,7 @@ final class UnrecordedRestarts {
                     vm.id,
                     "was found not running, and is restarted although the records cannot be reached");
             vm.warmUp.starts();
-            actions.call(vm, PendingAction.Kind.START, "starts", Duration.ZERO);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.START));
         }
     }
 

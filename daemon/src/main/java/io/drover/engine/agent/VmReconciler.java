@@ -112,15 +112,19 @@ final class VmReconciler {
             return;
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
-                .filter(due -> !(due instanceof Duty.Start)
-                        || starts.isInOrder(vm, seen.record().spec()))
-                .map(due -> due instanceof Duty.Start start ? takeovers.before(start, vm, seen.record()) : due)
+                .filter(due ->
+                        !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
+                .map(due -> isStart(due) ? takeovers.before(due, vm, seen.record()) : due)
                 .ifPresent(due -> {
-                    if (due instanceof Duty.Start) {
+                    if (isStart(due)) {
                         vm.warmUp.starts();
                     }
                     dispatch.perform(vm, seen, due);
                 });
+    }
+
+    private static boolean isStart(Duty duty) {
+        return duty instanceof GuestCall call && call.kind() == GuestCall.Kind.START;
     }
 
     /** Returns whether the duty claims a VM to start it. A VM already running here is claimed immediately. */
@@ -157,7 +161,7 @@ final class VmReconciler {
         boolean mayRun =
                 vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession;
         return mayRun && Duties.isToBeShutDown(seen.record()) && !vm.stay().isResumedToShutDown
-                ? Optional.of(new Duty.Resume())
+                ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME))
                 : Optional.empty();
     }
 

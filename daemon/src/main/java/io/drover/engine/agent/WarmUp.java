@@ -8,9 +8,8 @@ import java.time.Instant;
 final class WarmUp {
     /** {@link Instant#MAX} during a start. A guest that this process has not started counts as ready. */
     private Instant readyAt = Instant.MIN;
-    private Instant signAwaitedUntil = Instant.MIN;
 
-    
+    private Instant signAwaitedUntil = Instant.MIN;
 
     void starts() {
         readyAt = Instant.MAX;
@@ -37,6 +36,6 @@ final class WarmUp {
     }
 
     boolean isUnderWay(Instant now) {
-        return  now.isBefore(readyAt) || awaitsSign(now);
+        return now.isBefore(readyAt) || awaitsSign(now);
     }
 }

@@ -7,6 +7,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.engine.agent.FailureKind;
+import io.drover.engine.agent.GuestCall;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
@@ -19,9 +20,9 @@ import io.drover.model.LeaseAction;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
+import io.drover.model.Takeover;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import io.drover.node.port.Failures;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
@@ -35,6 +36,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -110,68 +112,18 @@ final class ActionRunner {
             look(look.id());
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
             guests.management().ifPresent(host -> survey(host, survey.id()));
-        } else if (decision instanceof NodeDecision.CloseHandles close) {
-            guests.management().ifPresent(host -> closeHandles(host, close.spec()));
+
         } else if (decision instanceof NodeDecision.Commit commit) {
             commit(commit);
         } else if (decision instanceof NodeDecision.Tell tell) {
             log.tell(tell.reason());
-        } else if (decision instanceof NodeDecision.Start start) {
-            call(start.vm(), start.id(), guests.start(start.spec(), permits.issue()));
-        } else if (decision instanceof NodeDecision.Control control) {
-            control(control);
-        } else if (decision instanceof NodeDecision.Stop stop) {
-            boolean isByLease = stop.grace().isZero() && !permits.isLeaseHeld();
-            Optional<LeaseAction> deed = isByLease ? Optional.of(LeaseAction.TURNED_OFF) : Optional.empty();
-            Stop wanted = new Stop();
-            stops.put(stop.id(), wanted);
-            call(
-                    stop.vm(),
-                    stop.id(),
-                    irreversible.stop(guests, self, stop.vm(), stop.grace(), wanted, stop.grounds()),
-                    deed);
+        } else if (decision instanceof NodeDecision.Call call) {
+            call(call);
         } else if (decision instanceof NodeDecision.CallOff off) {
             Optional.ofNullable(stops.get(off.id())).ifPresent(Stop::callOff);
-        } else if (decision instanceof NodeDecision.Forget forget) {
-            call(forget.vm(), forget.id(), irreversible.forget(guests, forget.vm(), forget.grounds()));
-        } else if (decision instanceof NodeDecision.HandOver over) {
-            call(over.vm(), over.id(), moves.handOver(over.spec(), over.owner()));
-        } else if (decision instanceof NodeDecision.AbandonSending abandon) {
-            call(abandon.vm(), abandon.id(), moves.abandonSending(abandon.vm()));
-        } else {
-            onDefinitions(guests.management().orElseThrow(), decision);
-        }
-    }
-
-    private void onDefinitions(Management host, NodeDecision decision) {
-        if (decision instanceof NodeDecision.TakeOver over) {
-            takeOver(host, over);
-        } else if (decision instanceof NodeDecision.Retire retire) {
-            call(retire.vm(), retire.id(), irreversible.retire(host, retire.spec(), permits.issue()));
-        } else if (decision instanceof NodeDecision.Separate separate) {
-            warnIfFails(
-                    host.separate(separate.spec(), separate.generation()),
-                    separate.spec().id(),
-                    "its definition could not be moved away from another host's stale registration");
-        } else if (decision instanceof NodeDecision.Tidy tidy) {
-            warnIfFails(
-                    irreversible.tidy(host, tidy.spec(), tidy.generation(), permits.issue()),
-                    tidy.spec().id(),
-                    "what its failovers have left could not be cleared away");
         } else {
             throw new AssertionError("unhandled decision: " + decision);
         }
-    }
-
-    private void takeOver(Management host, NodeDecision.TakeOver over) {
-        calls++;
-        loop.when(host.takeOver(over.request()), (result, failure) -> {
-            calls--;
-            back.accept(
-                    failure == null
-                            ? new NodeEvent.TakenOver(over.vm(), over.id(), result)
-                            : failed(over.vm(), over.id(), failure));
-        });
     }
 
     private void read(WatchedRecord subject, long id) {
@@ -248,63 +200,90 @@ final class ActionRunner {
         });
     }
 
-    private void closeHandles(Management host, VmSpec vm) {
-        warnIfFails(
-                irreversible.closeHandles(host, vm),
-                vm.id(),
-                "the files that " + vm.traits().host() + " had open could not be closed");
-    }
-
-    /** Watches a call that the core does not wait for. */
-    private void warnIfFails(CompletionStage<Void> call, VmId vm, String what) {
-        loop.when(call, (done, failure) -> {
-            if (failure != null && !(Failures.cause(failure) instanceof Permit.GoneException)) {
-                String text = what + ": " + Failures.cause(failure).getMessage();
-                log.tell(Reason.of(Severity.WARNING, EventKind.VM, vm, text));
-            }
-        });
-    }
-
-    private void control(NodeDecision.Control control) {
-        VmId vm = control.vm();
-        long id = control.id();
-        switch (control.action()) {
-            case PAUSE ->
-                call(
-                        vm,
-                        id,
-                        guests.control(vm, GuestControl.PAUSE, Permit.NOT_NEEDED),
-                        Optional.of(LeaseAction.PAUSED));
-            case RESUME ->
-                call(
-                        vm,
-                        id,
-                        guests.control(vm, GuestControl.RESUME, permits.issue()),
-                        Optional.of(LeaseAction.RESUMED));
-            case SAVE -> call(vm, id, guests.control(vm, GuestControl.SAVE, Permit.NOT_NEEDED));
-            case RESTORE -> call(vm, id, guests.control(vm, GuestControl.RESTORE, permits.issue()));
+    private void call(NodeDecision.Call decision) {
+        if (decision.call().isBackground()) {
+            loop.when(invoke(decision), (result, failure) -> {
+                if (failure != null) {
+                    warn(decision, Failures.cause(failure));
+                }
+            });
+            return;
         }
-    }
-
-    private void call(VmId vm, long id, CompletionStage<Void> call) {
-        call(vm, id, call, Optional.empty());
-    }
-
-    /**
-     * Tracks a call.
-     *
-     * @param counted the lease action to count if the call succeeds
-     */
-    private void call(VmId vm, long id, CompletionStage<Void> call, Optional<LeaseAction> counted) {
+        VmId vm = decision.vm();
+        long id = decision.id();
+        Optional<LeaseAction> counted = leaseAction(decision.call());
+        CompletionStage<?> call = invoke(decision);
         calls++;
-        loop.when(call, (done, failure) -> {
+        loop.when(call, (result, failure) -> {
             calls--;
             stops.remove(id);
-            if (failure == null) {
+            if (failure != null) {
+                back.accept(failed(vm, id, failure));
+            } else if (result instanceof Takeover.Result copy) {
+                back.accept(new NodeEvent.TakenOver(vm, id, copy));
+            } else {
                 counted.ifPresent(observer::did);
+                back.accept(new NodeEvent.Done(vm, id));
             }
-            back.accept(failure == null ? new NodeEvent.Done(vm, id) : failed(vm, id, failure));
         });
+    }
+
+    private CompletionStage<?> invoke(NodeDecision.Call decision) {
+        VmId vm = decision.vm();
+        GuestCall call = decision.call();
+        Permit permit = call.precondition().needsLease() ? permits.issue() : Permit.NOT_NEEDED;
+        return switch (call.kind()) {
+            case START -> guests.start(decision.spec(), permit);
+            case RESTORE -> guests.control(vm, GuestControl.RESTORE, permit);
+            case RESUME, TRY_DISKS, RECOVERY_RESUME -> guests.control(vm, GuestControl.RESUME, permit);
+            case PAUSE_FOR_LEASE -> guests.control(vm, GuestControl.PAUSE, permit);
+            case SAVE, SAVE_FOR_LEASE -> guests.control(vm, GuestControl.SAVE, permit);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET -> {
+                Stop wanted = new Stop();
+                stops.put(decision.id(), wanted);
+                yield irreversible.stop(
+                        guests, self, vm, call.grace(), wanted, call.grounds().orElseThrow());
+            }
+            case FORGET, RECOVERY_DESTROY ->
+                irreversible.forget(guests, vm, call.grounds().orElseThrow());
+            case RECOVERY_ABANDON -> moves.abandonSending(vm);
+            case HAND_OVER -> moves.handOver(decision.spec(), call.target().orElseThrow());
+            case TAKE_OVER -> management().takeOver(call.takeover().orElseThrow());
+            case RETIRE -> irreversible.retire(management(), decision.spec(), permit);
+            case SEPARATE -> management().separate(decision.spec(), decision.generation());
+            case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
+            case CLOSE_HANDLES ->
+                guests.management()
+                        .map(host -> irreversible.closeHandles(host, decision.spec()))
+                        .orElseGet(() -> CompletableFuture.completedStage(null));
+        };
+    }
+
+    private Management management() {
+        return guests.management().orElseThrow();
+    }
+
+    /** Returns what the metrics count if the call succeeds. */
+    private Optional<LeaseAction> leaseAction(GuestCall call) {
+        return switch (call.kind()) {
+            case PAUSE_FOR_LEASE -> Optional.of(LeaseAction.PAUSED);
+            case RESUME, TRY_DISKS, RECOVERY_RESUME -> Optional.of(LeaseAction.RESUMED);
+            case TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET ->
+                permits.isLeaseHeld() ? Optional.empty() : Optional.of(LeaseAction.TURNED_OFF);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Reports the failure of a background call. */
+    private void warn(NodeDecision.Call decision, Throwable cause) {
+        if (cause instanceof Permit.GoneException) {
+            return;
+        }
+        String subject = decision.call().kind() == GuestCall.Kind.CLOSE_HANDLES
+                ? "the files that " + decision.spec().traits().host() + " had open "
+                : "";
+        String text = subject + decision.call().failure() + ": " + cause.getMessage();
+        log.tell(Reason.of(Severity.WARNING, EventKind.VM, decision.vm(), text));
     }
 
     private NodeEvent failed(VmId vm, long id, Throwable failure) {

@@ -8,7 +8,6 @@ import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
-import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.GuestWait;
@@ -301,7 +300,7 @@ public final class GuestKeeper {
         } else if (decision instanceof NodeDecision.Rejoin rejoin) {
             others.rejoin(rejoin.why());
         } else {
-            if (decision instanceof NodeDecision.Control call && call.action() == GuestControl.SAVE) {
+            if (decision instanceof NodeDecision.Call call && call.call().isSave()) {
                 lease.keeper().page().noteSave(call.vm(), loop.nanos());
             }
             runner.carryOut(decision);

@@ -89,7 +89,7 @@ class AilingGuestsTest extends NodeCoreFixture {
         world.now = world.core.wakeAt().orElseThrow();
         world.give(new NodeEvent.Tick());
         world.give(world.act(world.next(NodeDecision.Look.class)));
-        NodeDecision.Control slowPause = world.next(NodeDecision.Control.class);
+        NodeDecision.Call slowPause = world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.pass(GuardWatch.SECOND_PAUSE.minusMillis(100));
         world.give(world.act(slowPause));
 

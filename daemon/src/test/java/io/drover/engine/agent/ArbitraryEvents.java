@@ -203,25 +203,15 @@ final class ArbitraryEvents {
     }
 
     private NodeEvent call(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Start start) {
-            return outcome(start.vm(), start.id(), GuestState.RUNNING);
-        } else if (decision instanceof NodeDecision.Control control) {
-            GuestState state = switch (control.action()) {
-                case PAUSE -> GuestState.PAUSED;
-                case SAVE -> GuestState.SAVED;
-                case RESUME, RESTORE -> GuestState.RUNNING;
-            };
-            return outcome(control.vm(), control.id(), state);
-        } else if (decision instanceof NodeDecision.Stop stop) {
-            return outcome(stop.vm(), stop.id(), GuestState.OFF);
-        } else if (decision instanceof NodeDecision.Forget forget) {
-            return outcome(forget.vm(), forget.id(), null);
-        } else if (decision instanceof NodeDecision.HandOver over) {
-            return outcome(over.vm(), over.id(), null);
-        } else if (decision instanceof NodeDecision.AbandonSending abandon) {
-            return outcome(abandon.vm(), abandon.id(), GuestState.PAUSED);
+        if (!(decision instanceof NodeDecision.Call asked)) {
+            return new NodeEvent.Tick();
         }
-        return new NodeEvent.Tick();
+        return switch (asked.call().kind()) {
+            case TAKE_OVER, RETIRE, SEPARATE, TIDY, CLOSE_HANDLES -> new NodeEvent.Tick();
+            case TRY_DISKS -> outcome(asked.vm(), asked.id(), GuestState.RUNNING);
+            case RECOVERY_ABANDON -> outcome(asked.vm(), asked.id(), GuestState.PAUSED);
+            default -> outcome(asked.vm(), asked.id(), asked.call().result().orElse(null));
+        };
     }
 
     /** What a call does and what it answers are independent. */

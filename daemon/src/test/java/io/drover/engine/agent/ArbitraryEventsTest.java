@@ -11,12 +11,12 @@ import org.junit.jupiter.api.Test;
 class ArbitraryEventsTest {
     @Test
     void noOrderOfEventsFailsACheckOfTheCore() {
-        Set<Class<?>> decided = new HashSet<>();
+        Set<Object> decided = new HashSet<>();
         for (int seed = 0; seed < Integer.getInteger("drover.seeds", 100); seed++) {
             ArbitraryEvents events = new ArbitraryEvents(seed);
             assertThatCode(() -> {
                         for (int i = 0; i < 1_000; i++) {
-                            events.step().forEach(decision -> decided.add(decision.getClass()));
+                            events.step().forEach(decision -> decided.add(kindOf(decision)));
                         }
                     })
                     .as("seed %d", seed)
@@ -25,10 +25,14 @@ class ArbitraryEventsTest {
         assertThat(decided)
                 .as("the events get the core to act")
                 .contains(
-                        NodeDecision.Start.class,
-                        NodeDecision.Stop.class,
+                        GuestCall.Kind.START,
+                        GuestCall.Kind.TURN_OFF_FOR_LEASE,
                         NodeDecision.BeginSend.class,
-                        NodeDecision.HandOver.class,
-                        NodeDecision.Forget.class);
+                        GuestCall.Kind.HAND_OVER,
+                        GuestCall.Kind.FORGET);
+    }
+
+    private static Object kindOf(NodeDecision decision) {
+        return decision instanceof NodeDecision.Call call ? call.call().kind() : decision.getClass();
     }
 }

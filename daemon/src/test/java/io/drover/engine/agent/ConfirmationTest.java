@@ -2,11 +2,11 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
+import io.drover.model.Grounds;
 import org.junit.jupiter.api.Test;
 
 class ConfirmationTest {
-    private static final Duty FORGET = new Duty.Forget();
+    private static final Duty FORGET = GuestCall.of(GuestCall.Kind.FORGET, Grounds.OTHER_OWNER);
 
     private final Confirmation confirmation = new Confirmation();
 

@@ -25,7 +25,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 class DutiesTest extends DutiesFixture {
 
     private static String name(Optional<Duty> duty) {
-        return duty.map(found -> found.getClass().getSimpleName()).orElse("-");
+        return duty.map(found -> found instanceof GuestCall call
+                        ? call.kind().name()
+                        : found.getClass().getSimpleName())
+                .orElse("-");
     }
 
     @Test
@@ -36,26 +39,26 @@ class DutiesTest extends DutiesFixture {
         assertThat(name(next(asked, guest(GuestState.RUNNING)))).isEqualTo("MoveStorage");
         assertThat(name(next(asked, guest(GuestState.PAUSED)))).isEqualTo("-");
         assertThat(name(next(asked.withStopRequest(StopRequest.of(OPERATION, false)), guest(GuestState.RUNNING))))
-                .isEqualTo("Stop");
+                .isEqualTo("SHUT_DOWN");
         assertThat(asked.stopped(SELF).storageMove()).isEmpty();
         assertThat(asked.claimedBy(SELF, INCARNATION + 1).storageMove()).isPresent();
     }
 
     @ParameterizedTest(name = "{0}")
     @CsvSource({
-        // phase            absent   RUNNING      PAUSED       OFF      SAVED    INCOMING ARRIVED  DEPARTED
-        "assigned,          Store,   Store,       Store,       Store,   Forget,  Recover, Recover, Recover",
-        "placed before,     Store,   Store,       Store,       Store,   Store,   Recover, Recover, Recover",
-        "placed,            Start,   -,           -,           Start,   Restore, Recover, Recover, Recover",
-        "placed later,      -,       -,           -,           -,       -,       -,       -,       -",
-        "leaving,           Recover, Send,        Recover,     Recover, Recover, Recover, Recover, Recover",
-        "leaving before,    Recover, Recover,     Recover,     Recover, Recover, Recover, Recover, Recover",
-        "coming,            Recover, Recover,     Recover,     Recover, Recover, Recover, Recover, Recover",
-        "placed elsewhere,  -,       TurnOffCopy, TurnOffCopy, -,       Forget,  Recover, Recover, Recover",
-        "moving elsewhere,  -,       TurnOffCopy, TurnOffCopy, -,       Forget,  Recover, Recover, Recover",
-        "assigned elsewhere, -,      -,           -,           -,       -,       Recover, Recover, Recover",
-        "stopped,           -,       Store,       -,           -,       -,       Recover, Recover, Recover",
-        "stopped elsewhere, -,       -,           -,           -,       Forget,  Recover, Recover, Recover",
+        // phase            absent   RUNNING        PAUSED         OFF      SAVED    INCOMING ARRIVED  DEPARTED
+        "assigned,          Store,   Store,         Store,         Store,   FORGET,  Recover, Recover, Recover",
+        "placed before,     Store,   Store,         Store,         Store,   Store,   Recover, Recover, Recover",
+        "placed,            START,   -,             -,             START,   RESTORE, Recover, Recover, Recover",
+        "placed later,      -,       -,             -,             -,       -,       -,       -,       -",
+        "leaving,           Recover, Send,          Recover,       Recover, Recover, Recover, Recover, Recover",
+        "leaving before,    Recover, Recover,       Recover,       Recover, Recover, Recover, Recover, Recover",
+        "coming,            Recover, Recover,       Recover,       Recover, Recover, Recover, Recover, Recover",
+        "placed elsewhere,  -,       TURN_OFF_COPY, TURN_OFF_COPY, -,       FORGET,  Recover, Recover, Recover",
+        "moving elsewhere,  -,       TURN_OFF_COPY, TURN_OFF_COPY, -,       FORGET,  Recover, Recover, Recover",
+        "assigned elsewhere,-,       -,             -,             -,       -,       Recover, Recover, Recover",
+        "stopped,           -,       Store,         -,             -,       -,       Recover, Recover, Recover",
+        "stopped elsewhere, -,       -,             -,             -,       FORGET,  Recover, Recover, Recover",
     })
     void dutyFollowsFromPhaseAndGuest(
             String phase,
@@ -108,7 +111,9 @@ class DutiesTest extends DutiesFixture {
 
     private static String stopping(VmRecord record, LocalGuest guest) {
         Optional<Duty> duty = next(record, guest);
-        return duty.get() instanceof Duty.Stop stop ? stop.grace().toString() : name(duty);
+        return duty.get() instanceof GuestCall stop && stop.isStop()
+                ? stop.grace().toString()
+                : name(duty);
     }
 
     @Test
@@ -140,7 +145,7 @@ class DutiesTest extends DutiesFixture {
                 (Duty.Store) next(record, guest(GuestState.RUNNING)).orElseThrow();
 
         assertThat(next(adoption.next(), guest(GuestState.RUNNING)))
-                .contains(new Duty.Stop(ClusterSettings.UNSTORED.shutdownTimeout(), Grounds.STOP_REQUESTED));
+                .contains(GuestCall.stop(ClusterSettings.UNSTORED.shutdownTimeout(), Grounds.STOP_REQUESTED));
     }
 
     @Test
@@ -172,7 +177,7 @@ class DutiesTest extends DutiesFixture {
                 for (LocalGuest guest : guests()) {
                     assertThat(name(next(record(vm, phase(phase)), guest)))
                             .as("%s, %s, %s", phase, vm, guest)
-                            .isNotIn("Start", "Resume", "Restore");
+                            .isNotIn("START", "RESUME", "RESTORE");
                 }
             }
         }
@@ -182,9 +187,9 @@ class DutiesTest extends DutiesFixture {
     void nothingIsStartedThatIsNotWantedOrIsAskedToStop() {
         for (LocalGuest guest : guests()) {
             VmRecord placed = record(phase("placed"));
-            assertThat(name(next(placed.withDesired(DesiredState.OFF), guest))).isNotIn("Start", "Resume", "Restore");
+            assertThat(name(next(placed.withDesired(DesiredState.OFF), guest))).isNotIn("START", "RESUME", "RESTORE");
             assertThat(name(next(placed.withStopRequest(StopRequest.of(OPERATION, false)), guest)))
-                    .isNotIn("Start", "Resume", "Restore");
+                    .isNotIn("START", "RESUME", "RESTORE");
         }
     }
 
@@ -248,9 +253,9 @@ class DutiesTest extends DutiesFixture {
     @Test
     void aCopyThatIsTurnedOffSaysToWhomTheRecordGivesTheVm() {
         assertThat(next(record(phase("placed elsewhere")), guest(GuestState.RUNNING)))
-                .contains(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
+                .contains(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
         assertThat(next(record(phase("moving elsewhere")), guest(GuestState.PAUSED)))
-                .contains(new Duty.TurnOffCopy(Grounds.OTHER_OWNER));
+                .contains(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OTHER_OWNER));
     }
 
     @Test
@@ -261,7 +266,7 @@ class DutiesTest extends DutiesFixture {
         LocalGuest late = running.withLateStart(NOW.plusSeconds(60));
 
         assertThat(next(stopped, running)).as("a person may have started it").isEmpty();
-        assertThat(name(next(stopped, late))).isEqualTo("TurnOffCopy");
+        assertThat(name(next(stopped, late))).isEqualTo("TURN_OFF_COPY");
         assertThat(DUTIES.next(stopped, late, ClusterSettings.UNSTORED, NOW.plusSeconds(60)))
                 .as("much later that is no explanation")
                 .isEmpty();
@@ -278,7 +283,7 @@ class DutiesTest extends DutiesFixture {
                 .contains(new Duty.Store(
                         stopped.assignedTo(SELF).claimedBy(SELF, INCARNATION), "runs here again, as desired"));
         assertThat(name(next(stopped, running.withLateStart(NOW.plusSeconds(60)))))
-                .isEqualTo("TurnOffCopy");
+                .isEqualTo("TURN_OFF_COPY");
     }
 
     @Test
@@ -290,7 +295,7 @@ class DutiesTest extends DutiesFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"placed elsewhere, true, HandOver", "placed elsewhere, false, -", "assigned elsewhere, true, -"})
+    @CsvSource({"placed elsewhere, true, HAND_OVER", "placed elsewhere, false, -", "assigned elsewhere, true, -"})
     void savedMemoryGoesOnlyToTheVeryNextOwnerOnceThatHasClaimedTheVm(String phase, boolean isLastHere, String duty) {
         assertThat(name(DUTIES.handOver(
                         record(phase(phase)), guest(GuestState.SAVED).withLastHere(isLastHere))))

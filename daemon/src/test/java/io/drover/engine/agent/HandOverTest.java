@@ -98,7 +98,7 @@ class HandOverTest {
         isGivenTo(OTHER);
         world.give(new NodeEvent.RecordHinted(VM));
         world.give(world.act(world.next(NodeDecision.ReadRecord.class)));
-        assertThat(world.isAsked(NodeDecision.HandOver.class)).isFalse();
+        assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
         isGivenTo(SELF);
 
         world.pass(Duration.ofSeconds(30));

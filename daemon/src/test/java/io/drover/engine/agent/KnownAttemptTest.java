@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.OperationId;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class KnownAttemptTest {

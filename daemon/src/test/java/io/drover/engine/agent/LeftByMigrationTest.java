@@ -126,7 +126,7 @@ class LeftByMigrationTest {
         world.become(LeaseState.HELD);
         world.give(stored);
 
-        assertThat(world.isAsked(NodeDecision.Control.class)).isFalse();
+        assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
         world.settle();
         assertThat(world.guest(VM)).as("its copy is destroyed").isEmpty();
     }
@@ -144,7 +144,10 @@ class LeftByMigrationTest {
         world.settle();
         world.give(stored);
 
-        assertThat(world.isAsked(NodeDecision.Control.class)).isFalse();
+        assertThat(world.asked)
+                .filteredOn(NodeDecision.Call.class::isInstance)
+                .extracting(asked -> ((NodeDecision.Call) asked).call().kind())
+                .containsExactly(GuestCall.Kind.RECOVERY_DESTROY);
         world.settle();
         assertThat(world.guest(VM)).as("its copy is destroyed").isEmpty();
     }

@@ -4,7 +4,6 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
@@ -110,10 +109,10 @@ class NodeCoreMigrationTest extends NodeCoreFixture {
         world.give(new NodeEvent.Tick());
         GuestStatus held = new GuestStatus(VM, GuestState.PAUSED, 1, true, "", "", "", false);
         world.give(new NodeEvent.Looked(world.next(NodeDecision.Look.class).id(), List.of(held)));
-        assertThat(world.isAsked(NodeDecision.Control.class)).isFalse();
+        assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
 
         world.become(LeaseState.ENDING);
 
-        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
+        assertThat(world.next(NodeDecision.Call.class).call().kind()).isEqualTo(GuestCall.Kind.PAUSE_FOR_LEASE);
     }
 }

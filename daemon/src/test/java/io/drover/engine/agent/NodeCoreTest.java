@@ -71,11 +71,12 @@ class NodeCoreTest extends NodeCoreFixture {
     void onlyAShutdownGivesTheGuestTime(boolean turnsOff) {
         isRunningHere();
         world.change(record().withStopRequest(StopRequest.of(OPERATION, turnsOff)));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
 
-        assertThat(world.next(NodeDecision.Stop.class).grace().isZero()).isEqualTo(turnsOff);
+        assertThat(world.await(turnsOff ? GuestCall.Kind.TURN_OFF : GuestCall.Kind.SHUT_DOWN)
+                        .call()
+                        .grace()
+                        .isZero())
+                .isEqualTo(turnsOff);
     }
 
     @Test
@@ -83,10 +84,7 @@ class NodeCoreTest extends NodeCoreFixture {
         isRunningHere();
         VmRecord before = record();
         world.change(before.withStopRequest(StopRequest.of(OPERATION, false)));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        NodeDecision.Stop stop = world.next(NodeDecision.Stop.class);
+        NodeDecision.Call stop = world.await(GuestCall.Kind.SHUT_DOWN);
 
         world.change(record().withoutStopRequest());
         while (!world.isAsked(NodeDecision.CallOff.class)) {
@@ -96,7 +94,7 @@ class NodeCoreTest extends NodeCoreFixture {
         assertThat(world.next(NodeDecision.CallOff.class).id()).isEqualTo(stop.id());
         world.settle();
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
-        assertThat(world.isAsked(NodeDecision.Stop.class)).isFalse();
+        assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
 
         world.act(stop);
         world.pass(Duration.ofSeconds(10));
@@ -108,10 +106,7 @@ class NodeCoreTest extends NodeCoreFixture {
     void aShutdownAfterACancelledStopRestartsWithoutAFailure() {
         isRunningHere();
         world.change(record().withStopRequest(StopRequest.of(OPERATION, false)));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        NodeEvent stopped = world.act(world.next(NodeDecision.Stop.class));
+        NodeEvent stopped = world.act(world.await(GuestCall.Kind.SHUT_DOWN));
         world.write(record().withoutStopRequest());
 
         world.give(stopped);
@@ -190,7 +185,7 @@ class NodeCoreTest extends NodeCoreFixture {
         world.change(record().assignedTo(OTHER).claimedBy(OTHER, 1));
         world.give(world.act(world.next(NodeDecision.Read.class)));
         world.give(world.act(world.next(NodeDecision.ReadRecord.class)));
-        assertThat(world.isAsked(NodeDecision.Stop.class)).isFalse();
+        assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
         world.change(record().assignedTo(SELF).claimedBy(SELF, 1));
         world.settle();
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);

@@ -24,13 +24,6 @@ class NodeEventsTest extends NodeCoreFixture {
     }
 
     /** Lets the node go on until it calls the hypervisor in the given way. */
-    private <D extends NodeDecision> D await(Class<D> call) {
-        while (!world.isAsked(call)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        return world.next(call);
-    }
-
     @Test
     void aStartIsRoutineAndAPauseIsNot() {
         isRunningHere();
@@ -62,7 +55,7 @@ class NodeEventsTest extends NodeCoreFixture {
         world.change(record().assignedTo(OTHER).claimedBy(OTHER, 1));
 
         for (int millis : List.of(50, 100, 200)) {
-            long id = await(NodeDecision.Stop.class).id();
+            long id = world.await(GuestCall.Kind.TURN_OFF_COPY).id();
             world.give(new NodeEvent.Failed(VM, id, FailureKind.OTHER, "it hangs", "restart the host"));
             world.settle();
             assertThat(world.core.wakeAt()).contains(world.now.plusMillis(millis));
@@ -84,7 +77,7 @@ class NodeEventsTest extends NodeCoreFixture {
         world.start(Optional.empty());
         world.become(LeaseState.HELD);
 
-        world.give(world.act(await(NodeDecision.Forget.class)));
+        world.give(world.act(world.await(GuestCall.Kind.RECOVERY_DESTROY)));
         assertThat(world.isAsked(NodeDecision.ReadRecord.class)).isTrue();
         world.settle();
 

@@ -89,10 +89,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     @Test
     void aStartInProgressCountsAfterTheVmIsRemoved() {
         world.started().change(world.added(VM).assignedTo(SELF));
-        while (!world.isAsked(NodeDecision.Start.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        NodeEvent started = world.act(world.next(NodeDecision.Start.class));
+        NodeEvent started = world.act(world.await(GuestCall.Kind.START));
 
         world.removed(VM);
         world.settle();
@@ -239,8 +236,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     void aSaveMayTakeMinutes() {
         leaseIsGone();
         world.become(LeaseState.GIVEN_UP);
-        NodeDecision.Control saving = world.next(NodeDecision.Control.class);
-        assertThat(saving.action()).isEqualTo(GuestControl.SAVE);
+        NodeDecision.Call saving = world.next(GuestCall.Kind.SAVE_FOR_LEASE);
 
         world.pass(Duration.ofMinutes(3));
         world.give(world.act(saving));
@@ -281,23 +277,20 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     void aPauseThatHangsDoesNotKeepTheNodeFromTurningOff() {
         isRunningHere();
         world.become(LeaseState.ENDING);
-        world.next(NodeDecision.Control.class);
+        world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.settle();
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
 
         world.become(LeaseState.NONE);
 
-        assertThat(world.next(NodeDecision.Stop.class).grace()).isEqualTo(Duration.ZERO);
+        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isEqualTo(Duration.ZERO);
     }
 
     @Test
     void aStartThatEndsAfterTheLeaseIsFollowedByAPause() {
         world.started();
         world.change(world.added(VM).assignedTo(SELF));
-        while (!world.isAsked(NodeDecision.Start.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        NodeEvent done = world.act(world.next(NodeDecision.Start.class));
+        NodeEvent done = world.act(world.await(GuestCall.Kind.START));
         world.become(LeaseState.ENDING);
         world.settle();
         world.give(done);
@@ -330,17 +323,14 @@ class NodeLeaseLossTest extends NodeCoreFixture {
     void theHoldMarkIsAlsoSetForAGuestTurnedOffWithoutAPause() {
         isRunningHere();
         world.change(record().withDesired(DesiredState.OFF).withStopRequest(StopRequest.of(OPERATION, false)));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
         // The guest takes its time to shut down, and no other call about it is made meanwhile.
-        world.next(NodeDecision.Stop.class);
+        world.await(GuestCall.Kind.SHUT_DOWN);
         world.become(LeaseState.ENDING);
         assertThat(world.isMarked).isFalse();
 
         world.become(LeaseState.NONE);
 
-        assertThat(world.next(NodeDecision.Stop.class).grace()).isEqualTo(Duration.ZERO);
+        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isEqualTo(Duration.ZERO);
         assertThat(world.isMarked).isTrue();
     }
 
@@ -397,6 +387,6 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
         world.now = world.now.plusMillis(200);
         world.give(new NodeEvent.Tick());
-        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
+        assertThat(world.next(NodeDecision.Call.class).call().kind()).isEqualTo(GuestCall.Kind.PAUSE_FOR_LEASE);
     }
 }

@@ -211,6 +211,21 @@ class NodeWorld {
         return found;
     }
 
+    /** Takes the next hypervisor call, which must be of this kind. */
+    NodeDecision.Call next(GuestCall.Kind kind) {
+        NodeDecision.Call found = next(NodeDecision.Call.class);
+        assertThat(found.call().kind()).isEqualTo(kind);
+        return found;
+    }
+
+    /** Carries out the decisions up to the next hypervisor call, and takes that call. It must be of this kind. */
+    NodeDecision.Call await(GuestCall.Kind kind) {
+        while (!isAsked(NodeDecision.Call.class)) {
+            give(act(asked.removeFirst()));
+        }
+        return next(kind);
+    }
+
     boolean isAsked(Class<? extends NodeDecision> kind) {
         return asked.stream().anyMatch(kind::isInstance);
     }
@@ -245,22 +260,28 @@ class NodeWorld {
 
     /** What may be decided. */
     private void check(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Start start) {
-            lastId = start.id();
-            beginsToExecute(start.vm(), decision);
-        } else if (decision instanceof NodeDecision.Control control && control.action() == GuestControl.SAVE) {
-            lastId = control.id();
-        } else if (decision instanceof NodeDecision.Control control && control.action() != GuestControl.PAUSE) {
-            lastId = control.id();
-            beginsToExecute(control.vm(), decision);
+        if (decision instanceof NodeDecision.Call call) {
+            check(call);
         } else if (decision instanceof NodeDecision.Commit commit) {
             boolean isClaim = commit.next().phase() instanceof Phase.Placed
                     && !commit.next().phase().equals(record(commit.vm()).phase());
             if (isClaim && lease != LeaseState.HELD) {
                 throw new Broken("claims without a lease: " + commit);
             }
-        } else if (decision instanceof NodeDecision.Control pause && !isMarked) {
-            throw new Broken("pauses before it has set the mark: " + pause);
+        }
+    }
+
+    /** Lists the kinds itself, so that it notices one that declares the wrong precondition. */
+    private void check(NodeDecision.Call decision) {
+        lastId = decision.id();
+        switch (decision.call().kind()) {
+            case START, RESTORE, RESUME, TRY_DISKS, RECOVERY_RESUME -> beginsToExecute(decision.vm(), decision);
+            case PAUSE_FOR_LEASE -> {
+                if (!isMarked) {
+                    throw new Broken("pauses before it has set the mark: " + decision);
+                }
+            }
+            default -> {}
         }
     }
 
@@ -300,7 +321,7 @@ class NodeWorld {
                     ? new NodeEvent.NotCommitted(commit.vm(), commit.id(), "conflict")
                     : new NodeEvent.Committed(commit.vm(), commit.id(), store.get(commit.vm()));
         }
-        return hypervisor.call(decision);
+        return hypervisor.call((NodeDecision.Call) decision);
     }
 
     private NodeEvent read(NodeDecision.Read read) {

@@ -37,35 +37,41 @@ final class NodeWorldHypervisor {
         return new NodeEvent.Looked(look.id(), seen);
     }
 
-    NodeEvent call(NodeDecision decision) {
-        if (decision instanceof NodeDecision.Start start) {
-            return begin(start.vm(), start.id());
-        } else if (decision instanceof NodeDecision.Control control) {
-            return control(control);
-        } else if (decision instanceof NodeDecision.Stop stop) {
-            world.guests.computeIfPresent(stop.vm(), (vm, state) -> GuestState.OFF);
-            world.tell("stopped " + stop.vm());
-            return new NodeEvent.Done(stop.vm(), stop.id());
-        } else if (decision instanceof NodeDecision.Forget forget) {
-            world.guests.remove(forget.vm());
-            return new NodeEvent.Done(forget.vm(), forget.id());
-        } else if (decision instanceof NodeDecision.HandOver over) {
-            return handOver(over);
-        } else if (decision instanceof NodeDecision.AbandonSending abandon) {
-            world.sending.remove(abandon.vm());
-            return new NodeEvent.Done(abandon.vm(), abandon.id());
-        }
-        throw new AssertionError("not a call: " + decision);
+    NodeEvent call(NodeDecision.Call decision) {
+        VmId vm = decision.vm();
+        long id = decision.id();
+        return switch (decision.call().kind()) {
+            case START, RESTORE, RESUME, TRY_DISKS, RECOVERY_RESUME -> begin(vm, id);
+            case PAUSE_FOR_LEASE -> pause(vm, id);
+            case SAVE, SAVE_FOR_LEASE -> save(vm, id);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET -> {
+                world.guests.replace(vm, GuestState.OFF);
+                world.tell("stopped " + vm);
+                yield new NodeEvent.Done(vm, id);
+            }
+            case FORGET, RECOVERY_DESTROY -> {
+                world.guests.remove(vm);
+                yield new NodeEvent.Done(vm, id);
+            }
+            case HAND_OVER -> handOver(decision);
+            case RECOVERY_ABANDON -> {
+                world.sending.remove(vm);
+                yield new NodeEvent.Done(vm, id);
+            }
+            case TAKE_OVER, RETIRE, SEPARATE, TIDY, CLOSE_HANDLES ->
+                throw new AssertionError("not modelled: " + decision);
+        };
     }
 
-    private NodeEvent handOver(NodeDecision.HandOver over) {
+    private NodeEvent handOver(NodeDecision.Call over) {
         world.handOvers++;
         if (world.handOverFails.isPresent()) {
             return new NodeEvent.Failed(over.vm(), over.id(), FailureKind.OTHER, world.handOverFails.get(), "");
         }
         if (!world.isStale) {
             world.guests.remove(over.vm());
-            world.tell("handed " + over.vm() + " over to " + over.owner());
+            world.tell(
+                    "handed " + over.vm() + " over to " + over.call().target().orElseThrow());
         }
         return new NodeEvent.Done(over.vm(), over.id());
     }
@@ -92,23 +98,16 @@ final class NodeWorldHypervisor {
         return new NodeEvent.Done(vm, id);
     }
 
-    private NodeEvent control(NodeDecision.Control control) {
-        if (control.action() == GuestControl.SAVE) {
-            return save(control.vm(), control.id());
-        }
-        if (control.action() != GuestControl.PAUSE) {
-            return begin(control.vm(), control.id());
-        }
+    private NodeEvent pause(VmId vm, long id) {
         boolean isFailing =
                 world.failing.computeIfPresent(GuestControl.PAUSE, (action, left) -> left > 1 ? left - 1 : null)
                         != null;
         if (isFailing) {
-            return new NodeEvent.Failed(control.vm(), control.id(), FailureKind.OTHER, "it does not answer", "");
+            return new NodeEvent.Failed(vm, id, FailureKind.OTHER, "it does not answer", "");
         }
-        world.guests.computeIfPresent(
-                control.vm(), (vm, state) -> state == GuestState.RUNNING ? GuestState.PAUSED : state);
-        world.tell("paused " + control.vm());
-        return new NodeEvent.Done(control.vm(), control.id());
+        world.guests.replace(vm, GuestState.RUNNING, GuestState.PAUSED);
+        world.tell("paused " + vm);
+        return new NodeEvent.Done(vm, id);
     }
 
     private NodeEvent save(VmId vm, long id) {

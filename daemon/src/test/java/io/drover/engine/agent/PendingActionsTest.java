@@ -8,9 +8,10 @@ import org.junit.jupiter.api.Test;
 
 class PendingActionsTest {
     private static final Instant NOW = Instant.EPOCH;
-    private static final PendingAction START = PendingAction.call(1, PendingAction.Kind.START, "", NOW);
-    private static final PendingAction PAUSE = PendingAction.call(2, PendingAction.Kind.PAUSE, "", NOW);
-    private static final PendingAction TURN_OFF = PendingAction.call(3, PendingAction.Kind.TURN_OFF, "", NOW);
+    private static final PendingCall START = new PendingCall(1, GuestCall.of(GuestCall.Kind.START), NOW);
+    private static final PendingCall PAUSE = new PendingCall(2, GuestCall.of(GuestCall.Kind.PAUSE_FOR_LEASE), NOW);
+    private static final PendingCall TURN_OFF =
+            new PendingCall(3, GuestCall.of(GuestCall.Kind.TURN_OFF_FOR_LEASE), NOW);
 
     private final PendingActions pending = new PendingActions();
 

@@ -40,7 +40,7 @@ class PromptReactionsTest {
 
         world.become(LeaseState.ENDING);
 
-        assertThat(world.next(NodeDecision.Control.class).action()).isEqualTo(GuestControl.PAUSE);
+        assertThat(world.next(NodeDecision.Call.class).call().kind()).isEqualTo(GuestCall.Kind.PAUSE_FOR_LEASE);
     }
 
     @Test
@@ -62,9 +62,10 @@ class PromptReactionsTest {
         world.failing.put(GuestControl.PAUSE, 9);
         world.become(LeaseState.NONE);
 
-        world.give(world.act(world.next(NodeDecision.Control.class)));
+        world.give(world.act(world.next(GuestCall.Kind.PAUSE_FOR_LEASE)));
 
-        assertThat(world.next(NodeDecision.Stop.class).grounds()).isEqualTo(Grounds.LEASE_ENDED);
+        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grounds())
+                .contains(Grounds.LEASE_ENDED);
     }
 
     @Test

@@ -30,7 +30,7 @@ class RestartDutiesTest extends DutiesFixture {
         assertThat(failure.next().phase()).isEqualTo(record.phase());
         assertThat(failure.next().failed()).isFalse();
         assertThat(next(failure.next(), guest(GuestState.OFF).withStartable(true)))
-                .contains(new Duty.Start());
+                .contains(GuestCall.of(GuestCall.Kind.START));
     }
 
     @Test
@@ -85,7 +85,7 @@ class RestartDutiesTest extends DutiesFixture {
 
         assertThat(DUTIES.next(record, guest(GuestState.OFF), disarmed, NOW)).isEmpty();
         assertThat(DUTIES.next(record, guest(GuestState.OFF).withStartable(true), disarmed, NOW))
-                .contains(new Duty.Start());
+                .contains(GuestCall.of(GuestCall.Kind.START));
     }
 
     @Test
@@ -138,7 +138,7 @@ class RestartDutiesTest extends DutiesFixture {
 
         assertThat(next(record, guest)).isEmpty();
         assertThat(DUTIES.next(record, guest, ClusterSettings.UNSTORED, NOW.plusSeconds(2)))
-                .contains(new Duty.Start());
+                .contains(GuestCall.of(GuestCall.Kind.START));
     }
 
     @ParameterizedTest

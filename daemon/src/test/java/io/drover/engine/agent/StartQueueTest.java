@@ -40,7 +40,7 @@ class StartQueueTest {
 
     private void doAllBut(Predicate<NodeDecision> hangs) {
         Predicate<NodeDecision> isDone =
-                hangs.or(NodeDecision.Start.class::isInstance).negate();
+                hangs.or(NodeDecision.Call.class::isInstance).negate();
         while (world.asked.stream().anyMatch(isDone)) {
             NodeDecision next = world.asked.stream().filter(isDone).findFirst().orElseThrow();
             world.asked.remove(next);
@@ -50,8 +50,8 @@ class StartQueueTest {
 
     private List<VmId> starting() {
         return world.asked.stream()
-                .filter(NodeDecision.Start.class::isInstance)
-                .map(decision -> ((NodeDecision.Start) decision).vm())
+                .filter(NodeDecision.Call.class::isInstance)
+                .map(decision -> ((NodeDecision.Call) decision).vm())
                 .toList();
     }
 
@@ -63,7 +63,7 @@ class StartQueueTest {
                 .filteredOn(seen -> seen.record().phase().equals(new Phase.Assigned(SELF)))
                 .hasSize(2);
 
-        world.give(world.act(world.next(NodeDecision.Start.class)));
+        world.give(world.act(world.next(GuestCall.Kind.START)));
         begin();
         assertThat(starting()).hasSize(4);
 
@@ -94,7 +94,7 @@ class StartQueueTest {
 
         // Of those that wait, the most important is next.
         begin();
-        world.give(world.act(world.next(NodeDecision.Start.class)));
+        world.give(world.act(world.next(GuestCall.Kind.START)));
         begin();
         assertThat(starting()).contains(NodeWorld.vm(6)).doesNotContain(NodeWorld.vm(5));
     }
@@ -130,7 +130,7 @@ class StartQueueTest {
     @Test
     void aStartThatFailsFreesItsSlot() {
         begin();
-        NodeDecision.Start start = world.next(NodeDecision.Start.class);
+        NodeDecision.Call start = world.next(GuestCall.Kind.START);
         world.give(new NodeEvent.Failed(start.vm(), start.id(), FailureKind.OTHER, "no disk", ""));
         begin();
         assertThat(starting()).hasSize(4).doesNotContain(start.vm());
@@ -141,7 +141,7 @@ class StartQueueTest {
         begin();
         world.change(world.record(NodeWorld.vm(4)).assignedTo(NodeWorld.OTHER));
         begin();
-        world.give(world.act(world.next(NodeDecision.Start.class)));
+        world.give(world.act(world.next(GuestCall.Kind.START)));
         begin();
         assertThat(starting()).contains(NodeWorld.vm(5));
     }

@@ -41,7 +41,7 @@ class TakingOverTest {
     void aLateStartOfAnEarlierIncarnationIsUndone() {
         world.started();
         world.change(world.added(VM).assignedTo(SELF));
-        while (!world.isAsked(NodeDecision.Start.class)) {
+        while (!world.isAsked(NodeDecision.Call.class)) {
             world.give(world.act(world.asked.removeFirst()));
         }
         world.rejoin(Optional.empty());
@@ -59,10 +59,8 @@ class TakingOverTest {
     void aCopyThatMustNotRunIsTurnedOffAgainAtOnceIfThatFails() {
         world.runsHere(VM);
         world.change(world.record(VM).assignedTo(NodeWorld.OTHER).claimedBy(NodeWorld.OTHER, 1));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        world.give(new NodeEvent.Failed(VM, world.next(NodeDecision.Stop.class).id(), FailureKind.OTHER, "busy", ""));
+        world.give(new NodeEvent.Failed(
+                VM, world.await(GuestCall.Kind.TURN_OFF_COPY).id(), FailureKind.OTHER, "busy", ""));
 
         world.pass(Duration.ofMillis(100));
 

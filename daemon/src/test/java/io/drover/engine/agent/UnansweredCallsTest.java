@@ -44,9 +44,9 @@ class UnansweredCallsTest {
     void guestWhoseTurningOffIsNeverAnsweredIsTurnedOffAgain() {
         world.runsHere(VM);
         world.become(LeaseState.ENDING);
-        world.next(NodeDecision.Control.class);
+        world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.become(LeaseState.NONE);
-        assertThat(world.next(NodeDecision.Stop.class).grace()).isZero();
+        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isZero();
 
         world.pass(Timeouts.CALL.plusSeconds(5));
 
@@ -106,7 +106,7 @@ class UnansweredCallsTest {
     void guestGoesOnThoughItsPauseTakesEffectOnlyOnceTheLeaseIsBack() {
         world.runsHere(VM);
         world.become(LeaseState.ENDING);
-        NodeDecision.Control pause = world.next(NodeDecision.Control.class);
+        NodeDecision.Call pause = world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.become(LeaseState.HELD);
         world.settle();
 
@@ -124,10 +124,7 @@ class UnansweredCallsTest {
         world.become(LeaseState.ENDING);
         world.settle();
         world.become(LeaseState.HELD);
-        while (!world.isAsked(NodeDecision.Control.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        NodeEvent resumed = world.act(world.next(NodeDecision.Control.class));
+        NodeEvent resumed = world.act(world.await(GuestCall.Kind.RESUME));
         world.guests.put(VM, GuestState.PAUSED);
         world.give(resumed);
         world.settle();
@@ -140,7 +137,7 @@ class UnansweredCallsTest {
     void guestThatIsPausedLongAfterThePauseWasGivenUpGoesOn() {
         world.runsHere(VM);
         world.become(LeaseState.ENDING);
-        world.next(NodeDecision.Control.class);
+        world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.become(LeaseState.HELD);
         world.pass(Timeouts.CALL.plusSeconds(60));
 
@@ -165,10 +162,7 @@ class UnansweredCallsTest {
     void callIsNotGivenUpBecauseTheRecordCannotBeRead() {
         world.runsHere(VM);
         world.change(world.record(VM).withDesired(DesiredState.OFF));
-        while (!world.isAsked(NodeDecision.Stop.class)) {
-            world.give(world.act(world.asked.removeFirst()));
-        }
-        world.next(NodeDecision.Stop.class);
+        world.await(GuestCall.Kind.SHUT_DOWN);
         world.isStoreAway = true;
         world.give(new NodeEvent.RecordHinted(VM));
 

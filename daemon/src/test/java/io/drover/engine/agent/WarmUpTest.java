@@ -7,7 +7,6 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class WarmUpTest {

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.agent.Duties;
 import io.drover.engine.agent.Duty;
+import io.drover.engine.agent.GuestCall;
 import io.drover.engine.agent.LocalGuest;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
@@ -168,20 +169,8 @@ final class FakeHostAgent {
                 locals.put(vm, local(vm).withStartable(true));
             }
             cluster.store(write.next());
-        } else if (duty instanceof Duty.Start) {
-            return start(record);
-        } else if (duty instanceof Duty.Restore) {
-            host.guests.put(vm, GuestState.RUNNING);
-        } else if (duty instanceof Duty.Save) {
-            host.guests.put(vm, GuestState.SAVED);
-        } else if (duty instanceof Duty.Stop stop) {
-            return stop(vm, stop.grace());
-        } else if (duty instanceof Duty.TurnOffCopy) {
-            if (host.guests.put(vm, GuestState.OFF) == GuestState.RUNNING) {
-                cluster.copyTurnedOff(vm);
-            }
-        } else if (duty instanceof Duty.Forget) {
-            host.guests.remove(vm);
+        } else if (duty instanceof GuestCall call) {
+            return call(record, call);
         } else if (duty instanceof Duty.Send send) {
             Phase.Migrating migration = send.migration();
             locals.put(vm, local(vm).withSeen(new LocalGuest.Attempt(migration.operation(), migration.attempt())));
@@ -195,6 +184,28 @@ final class FakeHostAgent {
             }
             // What a migration has left here belongs to somebody else.
             host.guests.remove(vm);
+        }
+        return true;
+    }
+
+    private boolean call(VmRecord record, GuestCall call) {
+        VmId vm = record.id();
+        switch (call.kind()) {
+            case START -> {
+                return start(record);
+            }
+            case SHUT_DOWN, TURN_OFF -> {
+                return stop(vm, call.grace());
+            }
+            case RESTORE -> host.guests.put(vm, GuestState.RUNNING);
+            case SAVE -> host.guests.put(vm, GuestState.SAVED);
+            case TURN_OFF_COPY -> {
+                if (host.guests.put(vm, GuestState.OFF) == GuestState.RUNNING) {
+                    cluster.copyTurnedOff(vm);
+                }
+            }
+            case FORGET -> host.guests.remove(vm);
+            default -> throw new AssertionError("not modelled: " + call);
         }
         return true;
     }

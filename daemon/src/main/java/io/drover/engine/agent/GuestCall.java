@@ -1,0 +1,193 @@
+package io.drover.engine.agent;
+
+import static io.drover.engine.agent.Precondition.LEASE;
+import static io.drover.engine.agent.Precondition.LEASE_AND_SECOND_READ;
+import static io.drover.engine.agent.Precondition.NONE;
+import static io.drover.engine.agent.Precondition.SECOND_READ;
+
+import io.drover.model.EventKind;
+import io.drover.model.Grounds;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.Takeover;
+import java.time.Duration;
+import java.util.Optional;
+
+/**
+ * A hypervisor call that changes one guest or its files. The same value is chosen as a duty, tracked while it is pending,
+ * and carried out. Immutable.
+ *
+ * @param success the event to report if the call succeeds, worded to follow the VM's name; empty for none
+ * @param grace how long the guest has to shut down; zero for all kinds but {@link Kind#SHUT_DOWN}
+ * @param grounds the justification, for a call that turns off or removes a guest
+ * @param takeover the request, for {@link Kind#TAKE_OVER}
+ * @param target the new owner, for {@link Kind#HAND_OVER}
+ */
+public record GuestCall(
+        Kind kind,
+        String success,
+        Duration grace,
+        Optional<Grounds> grounds,
+        Optional<Takeover> takeover,
+        Optional<NodeId> target)
+        implements Duty {
+    /** Each kind declares its precondition, and how success and failure are reported. */
+    public enum Kind {
+        /** Starts the guest from its disks. */
+        START(LEASE, "starts", "could not be started"),
+        /** Starts the guest from its saved memory. */
+        RESTORE(LEASE, "is restored", "could not be restored"),
+        /** Resumes a guest that Drover paused, or that has to run in order to shut down. */
+        RESUME(LEASE, "is resumed", "could not be resumed"),
+        /** Resumes a guest that its hypervisor paused for a disk error, which may recur at once. */
+        TRY_DISKS(LEASE, "", "could not be resumed"),
+        /** Asks the guest to shut down, and turns it off after the grace period. */
+        SHUT_DOWN(NONE, "is shut down", "could not be shut down"),
+        /** Turns the guest off as its record requests. */
+        TURN_OFF(NONE, "is turned off", "could not be turned off"),
+        /** Turns off an unresponsive guest. That counts as a failure, so it restarts within its limits. */
+        RESET(NONE, "is silent, and is reset", "could not be reset"),
+        /** Saves the guest as its record requests. */
+        SAVE(NONE, "is saved", "could not be saved"),
+
+        /** Self-fencing: pauses the guest before the lease expires. */
+        PAUSE_FOR_LEASE(NONE, "is paused because the lease is expiring", "could not be paused"),
+        /** Self-fencing: turns off a guest that could not be paused. Only this call may overlap a pending one. */
+        TURN_OFF_FOR_LEASE(NONE, "", "could not be turned off"),
+        /** Self-fencing: saves a paused guest, which frees its storage. */
+        SAVE_FOR_LEASE(NONE, "is saved, because the lease expired long ago,", "could not be saved"),
+
+        /** Turns off a copy that must not run here. */
+        TURN_OFF_COPY(SECOND_READ, "its copy is turned off", "has a copy that could not be turned off"),
+        /** Deletes the saved memory of a VM that another node has owned since. */
+        FORGET(SECOND_READ, "", "has a copy that could not be removed"),
+        /** Moves the registration of a guest that is off or saved to the VM's new owner, unless that host has one. */
+        HAND_OVER(SECOND_READ, "", "has a registration that could not be handed over"),
+
+        /** Copies the definition of a VM that is not registered here, as the first step of its start. */
+        TAKE_OVER(LEASE, "", "could not be started"),
+        /** Removes this host's registration of an earlier definition, if that is safe. */
+        RETIRE(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
+        /** Moves a running VM's definition into a folder of its own. */
+        SEPARATE(LEASE, "", "its definition could not be moved away from another host's stale registration"),
+        /** Deletes the files that earlier failovers of a running VM left behind. */
+        TIDY(LEASE, "", "what its failovers have left could not be cleared away"),
+        /** Has the file servers close the files that the VM's fenced host holds open. */
+        CLOSE_HANDLES(LEASE, "", "could not be closed"),
+
+        /** Resumes the guest after an interrupted migration. */
+        RECOVERY_RESUME(LEASE, "", "could not be resumed"),
+        /** Removes the copy that an interrupted migration left here. */
+        RECOVERY_DESTROY(NONE, "", "has a copy that could not be removed"),
+        /** Cancels an outgoing migration that an earlier process began. */
+        RECOVERY_ABANDON(NONE, "", "has a migration that could not be cancelled");
+
+        private final Precondition precondition;
+        private final String success;
+        private final String failure;
+
+        Kind(Precondition precondition, String success, String failure) {
+            this.precondition = precondition;
+            this.success = success;
+            this.failure = failure;
+        }
+    }
+
+    static GuestCall of(Kind kind) {
+        return new GuestCall(kind, kind.success, Duration.ZERO, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
+    static GuestCall of(Kind kind, Grounds grounds) {
+        return new GuestCall(
+                kind, kind.success, Duration.ZERO, Optional.of(grounds), Optional.empty(), Optional.empty());
+    }
+
+    /** Returns a shutdown, or a turn-off if the grace period is zero. */
+    static GuestCall stop(Duration grace, Grounds grounds) {
+        Kind kind = grace.isZero() ? Kind.TURN_OFF : Kind.SHUT_DOWN;
+        return new GuestCall(kind, kind.success, grace, Optional.of(grounds), Optional.empty(), Optional.empty());
+    }
+
+    static GuestCall takeOver(Takeover request) {
+        return new GuestCall(
+                Kind.TAKE_OVER, "", Duration.ZERO, Optional.empty(), Optional.of(request), Optional.empty());
+    }
+
+    static GuestCall handOver(NodeId target) {
+        return new GuestCall(
+                Kind.HAND_OVER, "", Duration.ZERO, Optional.empty(), Optional.empty(), Optional.of(target));
+    }
+
+    GuestCall reportedAs(String text) {
+        return new GuestCall(kind, text, grace, grounds, takeover, target);
+    }
+
+    @Override
+    public Precondition precondition() {
+        return kind.precondition;
+    }
+
+    /** Returns the words that report a failure of this call. */
+    public String failure() {
+        return kind.failure;
+    }
+
+    /** Returns after how long an unanswered call counts as failed. */
+    Duration timeout() {
+        return switch (kind) {
+            // Both write files that can be as large as the VM's memory.
+            case SAVE -> Timeouts.CALL.plusMinutes(10);
+            case TAKE_OVER -> Timeouts.CALL.plusMinutes(30);
+            default -> Timeouts.CALL.plus(grace);
+        };
+    }
+
+    /** Returns the guest's state after a successful call; empty if it is removed, or only a poll can tell. */
+    Optional<GuestState> result() {
+        return switch (kind) {
+            case START, RESTORE, RESUME, RECOVERY_RESUME -> Optional.of(GuestState.RUNNING);
+            case PAUSE_FOR_LEASE -> Optional.of(GuestState.PAUSED);
+            case SAVE, SAVE_FOR_LEASE -> Optional.of(GuestState.SAVED);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET -> Optional.of(GuestState.OFF);
+            default -> Optional.empty();
+        };
+    }
+
+    /** Returns the kind of event that reports this call's success. */
+    EventKind event() {
+        return switch (kind) {
+            case START -> EventKind.VM_STARTED;
+            case RESTORE -> EventKind.VM_RESTORED;
+            case RESUME -> EventKind.VM_RESUMED;
+            case PAUSE_FOR_LEASE -> EventKind.VM_PAUSED_FOR_LEASE;
+            default -> EventKind.VM;
+        };
+    }
+
+    /** Returns whether the core expects no answer, and lets other calls for the VM proceed meanwhile. */
+    public boolean isBackground() {
+        return kind == Kind.SEPARATE || kind == Kind.TIDY || kind == Kind.CLOSE_HANDLES;
+    }
+
+    public boolean isSave() {
+        return kind == Kind.SAVE || kind == Kind.SAVE_FOR_LEASE;
+    }
+
+    /** Returns whether this call is a step in starting the guest from its disks or its saved memory. */
+    boolean isStart() {
+        return kind == Kind.START || kind == Kind.RESTORE || kind == Kind.TAKE_OVER;
+    }
+
+    /** Returns whether this call stops the guest because of its record. */
+    boolean isStop() {
+        return kind == Kind.SHUT_DOWN || kind == Kind.TURN_OFF || kind == Kind.TURN_OFF_COPY;
+    }
+
+    boolean isSelfFencing() {
+        return kind == Kind.PAUSE_FOR_LEASE || kind == Kind.TURN_OFF_FOR_LEASE || kind == Kind.SAVE_FOR_LEASE;
+    }
+
+    boolean isRecovery() {
+        return kind == Kind.RECOVERY_RESUME || kind == Kind.RECOVERY_DESTROY || kind == Kind.RECOVERY_ABANDON;
+    }
+}

@@ -1,0 +1,57 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
+
+import io.drover.model.Grounds;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class GuestCallTest {
+    private final CoreState withoutLease = new CoreState(new NodeId("hv1"), 1, true, true, Optional.empty());
+    private final TrackedVm vm = withoutLease.tracked(new VmId("vm1"));
+    private final Actions actions = new Actions(withoutLease);
+
+    @ParameterizedTest
+    @EnumSource(
+            names = {
+                "START",
+                "RESTORE",
+                "RESUME",
+                "TRY_DISKS",
+                "RECOVERY_RESUME",
+                "TAKE_OVER",
+                "RETIRE",
+                "SEPARATE",
+                "TIDY",
+                "CLOSE_HANDLES"
+            })
+    void aCallThatRunsAGuestOrChangesItsFilesIsRefusedWithoutTheLease(GuestCall.Kind kind) {
+        assertThatIllegalStateException().isThrownBy(() -> actions.call(vm, GuestCall.of(kind)));
+        assertThat(withoutLease.take()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"PAUSE_FOR_LEASE", "TURN_OFF_FOR_LEASE", "SAVE_FOR_LEASE"})
+    void selfFencingNeedsNoLease(GuestCall.Kind kind) {
+        actions.call(vm, GuestCall.of(kind));
+
+        assertThat(withoutLease.take()).singleElement().isInstanceOf(NodeDecision.Call.class);
+    }
+
+    @Test
+    void aGuestThatUsesUpItsGracePeriodWasTurnedOffAndNotShutDown() {
+        Duration grace = Duration.ofMinutes(2);
+        PendingCall stop = new PendingCall(1, GuestCall.stop(grace, Grounds.STOP_REQUESTED), Instant.EPOCH);
+        Instant limit = Instant.EPOCH.plus(grace);
+
+        assertThat(stop.outcome(limit.minusMillis(1))).isEqualTo("is shut down");
+        assertThat(stop.outcome(limit)).isEqualTo("did not shut down in time and is turned off");
+    }
+}
