@@ -11,6 +11,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.LongSupplier;
 
 /**
  * Operations on files that another process may be using. Windows refuses some of them while the other process has the
@@ -80,14 +81,18 @@ public final class SharedFiles {
      * @throws IOException the last failure; thrown immediately if the file does not exist
      */
     public static <T> T retrying(Act<T> act) throws IOException {
-        long end = System.nanoTime() + RETRY_FOR.toNanos();
+        return retrying(act, System::nanoTime);
+    }
+
+    static <T> T retrying(Act<T> act, LongSupplier nanoTime) throws IOException {
+        long end = nanoTime.getAsLong() + RETRY_FOR.toNanos();
         while (true) {
             try {
                 return act.run();
             } catch (NoSuchFileException e) {
                 throw e;
             } catch (FileSystemException e) {
-                if (System.nanoTime() - end >= 0 || Thread.currentThread().isInterrupted()) {
+                if (nanoTime.getAsLong() - end >= 0 || Thread.currentThread().isInterrupted()) {
                     throw e;
                 }
                 LockSupport.parkNanos(PAUSE.toNanos()); // There is no signal that the file was closed.

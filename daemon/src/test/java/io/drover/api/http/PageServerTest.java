@@ -284,9 +284,12 @@ class PageServerTest {
         InetSocketAddress address = new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
         PageServer.start(address, Optional.empty(), pages).close();
 
-        try (PageServer next = PageServer.start(address, Optional.empty(), pages)) {
-            assertThat(next.port()).isEqualTo(port);
-        }
+        // A process that another test is just starting holds a copy of the listening socket for a moment.
+        await().ignoreException(RequestException.class).untilAsserted(() -> {
+            try (PageServer next = PageServer.start(address, Optional.empty(), pages)) {
+                assertThat(next.port()).isEqualTo(port);
+            }
+        });
     }
 
     private HttpResponse<String> get(String path) throws IOException, InterruptedException {

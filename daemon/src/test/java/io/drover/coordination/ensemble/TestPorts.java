@@ -1,12 +1,13 @@
 package io.drover.coordination.ensemble;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
-import java.net.ServerSocket;
+import java.net.InetSocketAddress;
+import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import org.junit.jupiter.api.condition.OS;
 
 /**
  * Ports of loopback for servers that are ended and started again. They lie below those that a system gives to whoever
@@ -39,19 +40,18 @@ public final class TestPorts {
         return ports.stream().mapToInt(Integer::intValue).toArray();
     }
 
+    /**
+     * Binds without listening. A process that another test is just starting holds a copy of the socket for a moment, and
+     * a listening copy would block the port.
+     */
     private static boolean isFree(int port) {
-        InetAddress loopback = InetAddress.getLoopbackAddress();
-        ServerSocket socket;
-        try {
-            socket = new ServerSocket(port, 1, loopback);
+        try (Socket socket = new Socket()) {
+            // On Windows, this option would allow binding a port that is in use.
+            socket.setReuseAddress(!OS.WINDOWS.isCurrentOs());
+            socket.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            return true;
         } catch (IOException inUse) {
             return false;
         }
-        try {
-            socket.close();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        return true;
     }
 }

@@ -30,19 +30,23 @@ class SharedFilesTest {
         return "done";
     }
 
+    /** A clock on which each try takes 100 ms. */
+    private long nanoTime() {
+        return Duration.ofMillis(100).multipliedBy(tries.get()).toNanos();
+    }
+
     @Test
     void whatIsRefusedForAMomentIsTriedAgain() throws IOException {
-        assertThat(SharedFiles.retrying(() -> refused(3))).isEqualTo("done");
+        assertThat(SharedFiles.retrying(() -> refused(3), this::nanoTime)).isEqualTo("done");
         assertThat(tries).hasValue(4);
     }
 
     @Test
     void whatIsRefusedForGoodFailsWithTheRefusalAfterASecond() {
-        long begun = System.nanoTime();
 
-        assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE)))
+        assertThatThrownBy(() -> SharedFiles.retrying(() -> refused(Integer.MAX_VALUE), this::nanoTime))
                 .isInstanceOf(AccessDeniedException.class);
-        assertThat(Duration.ofNanos(System.nanoTime() - begun)).isGreaterThanOrEqualTo(Duration.ofSeconds(1));
+        assertThat(Duration.ofNanos(nanoTime())).isEqualTo(Duration.ofSeconds(1));
     }
 
     @Test
