@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 class GuardMemoryTest {
@@ -95,6 +97,7 @@ class GuardMemoryTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void aFolderThatOthersMayWriteIsNotUsed() throws IOException {
         Files.setPosixFilePermissions(prepare().folder(), PosixFilePermissions.fromString("rwxrwxrwx"));
 

@@ -23,6 +23,8 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What every adapter promises, against the real thing or a service that plays it. */
@@ -94,6 +96,7 @@ public abstract class FencingDeviceContract {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void passwordFileThatOthersCanReadIsNotUsed() throws IOException {
         Path file = password();
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("rw-r-----"));
@@ -246,11 +249,8 @@ public abstract class FencingDeviceContract {
     /** A file with a password, closed to others. */
     protected Path password(String password) {
         try {
-            Path file = Files.createTempFile(
-                    folder,
-                    "password",
-                    "",
-                    PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
+            // Temporary files are created for their owner only.
+            Path file = Files.createTempFile(folder, "password", "");
             return Files.writeString(file, password + "\n");
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -9,6 +9,8 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -68,6 +70,7 @@ class PasswordFileTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"rw-r--r--", "rw----r--", "rw--w----", "rwx------", "rw-rw-rw-"})
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void fileThatIsOpenToOthersIsRefused(String permissions) throws IOException {
         Path file = write("s3cret");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString(permissions));
@@ -79,6 +82,7 @@ class PasswordFileTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs POSIX permissions")
     void fileThatOnlyItsOwnerCanReadIsUsed() throws IOException {
         Path file = write("s3cret");
         Files.setPosixFilePermissions(file, PosixFilePermissions.fromString("r--------"));

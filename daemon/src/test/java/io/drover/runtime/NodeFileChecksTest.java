@@ -36,12 +36,15 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Where the files of a VM may go, and which may not leave. */
+@DisabledOnOs(value = OS.WINDOWS, disabledReason = "needs symbolic links and Linux paths")
 class NodeFileChecksTest {
     private static final VmId DB = new VmId("db");
     private static final String WINDOWS = "type: hyperv, address: hv1";
@@ -211,6 +214,7 @@ class NodeFileChecksTest {
 
     @Test
     @Tag("integration")
+    @Tag("extended")
     void aFileThatAnotherVmsDiskIsBuiltOnStays() throws IOException {
         for (List<String> link : List.of(List.of("a/middle.qcow2", "db.raw"), List.of("top.qcow2", "a/middle.qcow2"))) {
             HostProgram.run(

@@ -8,11 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.FencingConfig;
 import io.drover.fencing.FencingDeadline;
 import io.drover.model.text.Words;
+import io.drover.platform.files.PrivateFiles;
 import io.drover.tls.SelfSigned;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.util.List;
@@ -41,11 +40,7 @@ class RedfishHealthTest {
     @BeforeAll
     static void makeKeys() throws IOException, GeneralSecurityException {
         certificate = SelfSigned.of(folder, "ip:127.0.0.1");
-        Files.writeString(
-                Files.createFile(
-                        folder.resolve("password"),
-                        PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------"))),
-                FakeRedfish.PASSWORD);
+        PrivateFiles.write(folder.resolve("password"), FakeRedfish.PASSWORD);
     }
 
     @BeforeEach

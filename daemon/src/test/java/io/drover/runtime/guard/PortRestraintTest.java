@@ -28,6 +28,8 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.DisabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** On a simulated host, whose agent has a connection of its own. */
@@ -92,6 +94,7 @@ class PortRestraintTest {
     }
 
     @Test
+    @DisabledOnOs(value = OS.WINDOWS, disabledReason = "the mock worker process is a copy of /bin/sh")
     void aWorkerProcessIsEndedByItsGuid() throws Exception {
         Path program = Files.copy(Path.of("/bin/sh"), folder.resolve("vmwp.exe"), StandardCopyOption.COPY_ATTRIBUTES);
         String guid = UUID.randomUUID().toString();
