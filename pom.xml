@@ -35,13 +35,15 @@
     <prometheus.version>1.10.0</prometheus.version>
     <logback.version>1.6.8</logback.version>
     <record-builder.version>52</record-builder.version>
-    <!-- For each test; the longest takes two minutes, and a busy machine several times as long. -->
-    <test.limit>10 m</test.limit>
-    <test.parallelism>4</test.parallelism>
-    <!-- Which tests run, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
-    <test.tags>any()|none()</test.tags>
-    <!-- Off, so that a build with checks compiles everything again, also after a build without them. -->
-    <proto.reuse>false</proto.reuse>
+    <!-- The default test tier, as a JUnit tag expression. PIT reads it too, and would split it at spaces. -->
+    <test.tags>smoke|!(extended|search|laboratory|release)</test.tags>
+    <!-- The default tier ends before the optimizing JIT compiler would pay for the processor time that it takes. -->
+    <argLine>-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseParallelGC -XX:MetaspaceSize=256m
+      -XX:InitialRAMPercentage=4 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</argLine>
+    <!-- Whether code that was generated from unchanged .proto files is kept. -->
+    <proto.reuse>true</proto.reuse>
+    <!-- classfile: ZooKeeper's classes carry annotations of a library that it does not bring along. -->
+    <javac.warnings>-Xlint:all,-processing,-requires-automatic,-classfile</javac.warnings>
     <!-- The files that Error Prone and NullAway leave out, as a regular expression without spaces. -->
     <errorprone.excluded>.*/generated-(test-)?sources/.*</errorprone.excluded>
     <archive.skip>false</archive.skip>
@@ -213,26 +215,12 @@
             <showWarnings>true</showWarnings>
             <failOnWarning>true</failOnWarning>
             <compilerArgs>
-              <!-- classfile: ZooKeeper's classes carry annotations of a library that it does not bring along. -->
-              <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
-              <arg>-XDcompilePolicy=simple</arg>
+              <arg>${javac.warnings}</arg>
               <!-- Strings are joined by plain code, not by code that each process makes anew when it first needs it. -->
               <arg>-XDstringConcat=inline</arg>
-              <arg>--should-stop=ifError=FLOW</arg>
-              <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
               <arg>-AaddConcreteSettersForOptional=ENABLED</arg>
             </compilerArgs>
             <annotationProcessorPaths>
-              <path>
-                <groupId>com.google.errorprone</groupId>
-                <artifactId>error_prone_core</artifactId>
-                <version>2.42.0</version>
-              </path>
-              <path>
-                <groupId>com.uber.nullaway</groupId>
-                <artifactId>nullaway</artifactId>
-                <version>0.14.3</version>
-              </path>
               <path>
                 <groupId>io.soabase.record-builder</groupId>
                 <artifactId>record-builder-processor</artifactId>
@@ -245,12 +233,8 @@
               <id>default-testCompile</id>
               <configuration>
                 <compilerArgs>
-                  <arg>-Xlint:all,-processing,-requires-automatic,-classfile</arg>
-                  <arg>-XDcompilePolicy=simple</arg>
+                  <arg>${javac.warnings}</arg>
                   <arg>-XDstringConcat=inline</arg>
-                  <arg>--should-stop=ifError=FLOW</arg>
-                  <!-- A test may hand a null to see it refused. -->
-                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:OFF</arg>
                 </compilerArgs>
               </configuration>
             </execution>
@@ -262,21 +246,6 @@
           <configuration>
             <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
-            <systemPropertyVariables>
-              <!-- A test that hangs fails, and the others go on. In a thread of its own, since not all that a test may wait
-                   for can be interrupted. -->
-              <junit.jupiter.execution.timeout.default>${test.limit}</junit.jupiter.execution.timeout.default>
-              <junit.jupiter.execution.timeout.thread.mode.default>SEPARATE_THREAD</junit.jupiter.execution.timeout.thread.mode.default>
-              <!-- Classes run beside each other, since most of them mostly wait; the tests of one class run one after the
-                   other unless it says otherwise. -->
-              <junit.jupiter.execution.parallel.enabled>true</junit.jupiter.execution.parallel.enabled>
-              <junit.jupiter.execution.parallel.mode.default>same_thread</junit.jupiter.execution.parallel.mode.default>
-              <junit.jupiter.execution.parallel.mode.classes.default>concurrent</junit.jupiter.execution.parallel.mode.classes.default>
-              <junit.jupiter.execution.parallel.config.strategy>fixed</junit.jupiter.execution.parallel.config.strategy>
-              <junit.jupiter.execution.parallel.config.fixed.parallelism>${test.parallelism}</junit.jupiter.execution.parallel.config.fixed.parallelism>
-              <junit.jupiter.execution.parallel.config.fixed.max-pool-size>${test.parallelism}</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
-              <junit.jupiter.testclass.order.default>io.drover.LongestFirst</junit.jupiter.testclass.order.default>
-            </systemPropertyVariables>
           </configuration>
         </plugin>
         <plugin>
@@ -342,38 +311,64 @@
             <removeUnusedImports/>
           </java>
         </configuration>
-        <executions>
-          <execution>
-            <phase>verify</phase>
-            <goals>
-              <goal>check</goal>
-            </goals>
-          </execution>
-        </executions>
       </plugin>
     </plugins>
   </build>
 
   <profiles>
     <profile>
-      <!-- To see Drover run, not to change it: what runs is compiled, and nothing is checked. With
-           -DskipTests=false, the tests are compiled and run too. -->
-      <id>quick</id>
+      <!-- The Java tests of the full tier. "deploy/test" installs the programs that they need. -->
+      <id>full</id>
       <properties>
-        <skipTests>true</skipTests>
+        <test.tags>!release</test.tags>
+        <argLine/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- All Java tests. -Dtest=NAME activates it too, so that a named test runs whatever its tier. -->
+      <id>release</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <test.tags>any()|none()</test.tags>
+        <argLine/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The static checks: Error Prone, NullAway and the formatter. They triple the time to compile. -->
+      <id>lint</id>
+      <properties>
+        <!-- Recompiles everything, because unchanged classes may come from a build without checks. -->
+        <proto.reuse>false</proto.reuse>
       </properties>
       <build>
         <pluginManagement>
           <plugins>
             <plugin>
               <artifactId>maven-compiler-plugin</artifactId>
-              <configuration combine.self="override">
-                <parameters>true</parameters>
+              <configuration>
                 <compilerArgs>
+                  <arg>${javac.warnings}</arg>
+                  <arg>-XDcompilePolicy=simple</arg>
                   <arg>-XDstringConcat=inline</arg>
+                  <arg>--should-stop=ifError=FLOW</arg>
+                  <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:ERROR -XepOpt:NullAway:OnlyNullMarked=true</arg>
                   <arg>-AaddConcreteSettersForOptional=ENABLED</arg>
                 </compilerArgs>
                 <annotationProcessorPaths>
+                  <path>
+                    <groupId>com.google.errorprone</groupId>
+                    <artifactId>error_prone_core</artifactId>
+                    <version>2.42.0</version>
+                  </path>
+                  <path>
+                    <groupId>com.uber.nullaway</groupId>
+                    <artifactId>nullaway</artifactId>
+                    <version>0.14.3</version>
+                  </path>
                   <path>
                     <groupId>io.soabase.record-builder</groupId>
                     <artifactId>record-builder-processor</artifactId>
@@ -383,15 +378,54 @@
               </configuration>
               <executions>
                 <execution>
-                  <!-- Not maven.test.skip: the simulator's module depends on the daemon's archive of tests, if only an
-                       empty one. -->
                   <id>default-testCompile</id>
-                  <configuration combine.self="override">
-                    <skip>${skipTests}</skip>
-                    <parameters>true</parameters>
+                  <configuration>
+                    <compilerArgs>
+                      <arg>${javac.warnings}</arg>
+                      <arg>-XDcompilePolicy=simple</arg>
+                      <arg>-XDstringConcat=inline</arg>
+                      <arg>--should-stop=ifError=FLOW</arg>
+                      <!-- A test may hand a null to see it refused. -->
+                      <arg>-Xplugin:ErrorProne -XepExcludedPaths:${errorprone.excluded} -Xep:NullAway:OFF</arg>
+                    </compilerArgs>
                   </configuration>
                 </execution>
               </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <groupId>com.diffplug.spotless</groupId>
+            <artifactId>spotless-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>check</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Builds the product without compiling the tests. -->
+      <id>quick</id>
+      <properties>
+        <skipTests>true</skipTests>
+      </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <artifactId>maven-compiler-plugin</artifactId>
+              <configuration>
+                <!-- A newer JDK's warnings must not stop somebody who only wants to run Drover. -->
+                <failOnWarning>false</failOnWarning>
+                <!-- Not maven.test.skip: the simulator's module depends on the daemon's test jar, even if it is empty. -->
+                <skip>${skipTests}</skip>
+              </configuration>
             </plugin>
           </plugins>
         </pluginManagement>

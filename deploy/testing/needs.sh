@@ -31,7 +31,6 @@ needs_to_build() {
     major=$(javac -version 2>&1 | sed -n 's/^javac \([0-9]*\).*/\1/p')
     [[ ${major:-0} -ge 17 || -x ${JAVA_HOME:-/nonexistent}/bin/javac ]] || lacks openjdk-17-jdk-headless
     needs mvn maven
-    needs as binutils
 }
 
 needs_qemu() {
@@ -44,6 +43,7 @@ needs_qemu() {
 
 # Other people's programs that the tests tagged "extended" hold Drover against.
 needs_peers() {
+    needs as binutils
     needs fence_ipmilan fence-agents
     needs ipmitool ipmitool
     needs ipmi_sim openipmi
@@ -76,7 +76,7 @@ needs_linux_guest() {
 needs_of_classes() { # CLASS,...
     local files
     mapfile -t files < <(files_of "$1")
-    ! grep -qE '@Tag\("(integration|laboratory)"\)|extends LeaseLab' "${files[@]}" || needs_qemu
+    ! grep -qE '@Tag\("extended"\)|@WithClusters' "${files[@]}" || needs_qemu
     ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
     ! grep -q DatabaseLab "${files[@]}" || needs_linux_guest
     ! grep -q SharePath "${files[@]}" || needs bindfs bindfs
@@ -94,8 +94,13 @@ needs_of() { # PART
     has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | search | regressions | defects | mistakes | seeds | crashes | reproducible) ;;
-        usual | upgrade-*) needs_qemu ;;
+        fast | usual | search | regressions | defects | mistakes | seeds | crashes | reproducible) ;;
+        upgrade-*)
+            needs_qemu
+            # Releases up to 0.4.0 assemble their demonstration guest.
+            needs as binutils
+            ;;
+        clusters | long-clusters) needs_of_classes "$(cluster_tests | class_names | paste -sd , -)" ;;
         extended)
             needs_qemu
             needs_peers

@@ -3,17 +3,25 @@
 
 source deploy/testing/releases.sh
 
-# Short tests are over before the optimizing compiler pays for the processor time that it takes.
-brief_jvm='-DargLine=-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=160m -XX:+UseParallelGC -XX:MetaspaceSize=256m'
-brief_jvm+=' -XX:InitialRAMPercentage=4 -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages'
-
 is_ci() { [[ ${CI:-} == true ]]; }
 
-# Prints what --all runs after the usual tests, one part a line.
-further_parts() {
-    printf '%s\n' search regressions defects mistakes seeds crashes extended page situations login scripts wine \
-        quickstart quickstart-busy quickstart-hyperv endurance packages reproducible
-    releases | awk '{ print "upgrade-" $2 }'
+# Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
+full_parts() {
+    printf '%s\n' extended search clusters page situations login scripts quickstart quickstart-hyperv
+    upgrade_parts | sed -n '$p'
+}
+
+# Prints what the release tier adds to the full tier.
+release_parts() {
+    printf '%s\n' defects mistakes seeds crashes long-clusters quickstart-busy endurance wine packages reproducible
+    upgrade_parts | sed '$d'
+}
+
+upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
+
+# Prints both tiers in parts that are short enough for .ci/run: the cluster tests come in groups of classes.
+rotating_parts() {
+    { full_parts && release_parts; } | grep -vxE '(long-)?clusters'
     local clusters alone='@Tag\("slow"\)|@Isolated'
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A slow one has the machine to itself.
@@ -21,16 +29,12 @@ further_parts() {
     grep -lE "$alone" "${clusters[@]}" | class_names
 }
 
-# Prints after how many minutes on two slow cores a part is taken to hang. Split a further part that needs more
-# than 22, because .ci/run would never have time for it.
+# Prints after how many minutes on two slow cores a part is taken to hang. Split a rotating part that needs more
+# than 30, because .ci/run would never have time for it.
 minutes_of() { # PART
     case $1 in
-        usual) echo 28 ;;
-        packages | mistakes | scripts | ChangingHosts*) echo 22 ;;
-        search | regressions | defects | seeds | crashes) echo 20 ;;
-        extended | quickstart-busy | endurance | reproducible | upgrade-*) echo 20 ;;
-        *,* | Failing* | LinuxGuest* | PatchNight* | WindowsCluster*) echo 20 ;;
-        *) echo 15 ;;
+        usual | packages | mistakes | scripts | extended | seeds | ChangingHosts*) echo 30 ;;
+        *) echo 25 ;;
     esac
 }
 
@@ -44,7 +48,7 @@ has_history_for() { # PART
 
 # Prints the files of the tests with whole clusters, except the one that deploy/check-upgrade runs.
 cluster_tests() {
-    grep -rlE --include='*Test.java' '@Tag\("laboratory"\)|extends LeaseLab' cluster-sim/src/test/java |
+    grep -rlE --include='*Test.java' '@WithClusters|@Tag\("laboratory"\)' cluster-sim/src/test/java |
         grep -v /UpgradeLabTest.java | LC_ALL=C sort
 }
 
@@ -59,10 +63,12 @@ files_of() { # CLASS[#METHOD],...
     done
 }
 
+has_clusters() { grep -qxFf <(cluster_tests) <(files_of "$1"); } # CLASS,...
+
 is_part() { # NAME
     case $1 in
-        fast | usual) ;;
-        [a-z]*) grep -qxF -- "$1" <(further_parts) ;;
+        fast | usual | regressions) ;;
+        [a-z]*) grep -qxF -- "$1" <(full_parts && release_parts) ;;
         *) files_of "$1" >/dev/null ;;
     esac
 }
@@ -75,46 +81,49 @@ maven() { # ARGUMENT...
     else
         fresh=$(date +%Y%m%d)
     fi
-    # The extension OneTry keeps the second try for tests that start processes.
     # shellcheck disable=SC2154 # deploy/test sets it
     mvn --batch-mode --no-transfer-progress --fail-at-end -Dstyle.color=never \
-        -Dsurefire.rerunFailingTestsCount=1 -Djunit.jupiter.extensions.autodetection.enabled=true \
         -Dfuzz.fresh="$fresh" "$@" "${properties[@]}"
 }
 
-test_unchecked() { maven -Pquick -Dproto.reuse=true -Darchive.skip -DskipTests=false "$@" package; }
-build() { maven -Pquick -Dproto.reuse=true --quiet package; }
+# Maven compiles only what has changed, so the parts of a run share one build.
+run_tests() { maven -Darchive.skip "$@" verify; }
 
-check_format() { maven --quiet "$@" com.diffplug.spotless:spotless-maven-plugin:check; }
+# Builds for the parts that run Drover's commands, once in a run.
+build() {
+    [[ -n ${is_built:-} ]] || maven -Pquick --quiet package || return 1
+    is_built=1
+}
 
-# Prints the last commit that this branch shares with origin, where CI has checked it. Fails if all is to be checked.
-checked_commit() { ! is_ci && [[ ${depth:-} != --all ]] && git merge-base HEAD origin/HEAD 2>/dev/null; }
+# Outside the default tier, tests with real processes get a second try, in case the machine was overloaded.
+retry=-Dsurefire.rerunFailingTestsCount=1
 
-classes_changed_since() { # COMMIT
-    { git diff --name-only "$1" -- '*.java' && git ls-files --others --exclude-standard '*.java'; } | class_names
+# shellcheck disable=SC2154 # deploy/test sets the tier
+lints_everything() { is_ci || [[ $tier == --full || $tier == --all ]]; }
+
+# Prints the classes that differ from origin, where CI has checked them, or else from the last commit.
+changed_classes() {
+    local base
+    base=$(git merge-base HEAD origin/HEAD 2>/dev/null || find_commit HEAD) || return 0
+    { git diff --name-only "$base" -- '*.java' && git ls-files --others --exclude-standard '*.java'; } | class_names
 }
 
 run_usual() {
-    local formatter base changed status=0 checks=()
-    # The compiler leaves one processor free. Two Mavens must not download at once.
-    check_format --offline &>/dev/null &
-    formatter=$!
-    # Error Prone is slow, so it leaves out the tests that CI has checked.
-    if base=$(checked_commit); then
-        changed=$(classes_changed_since "$base" | paste -sd "|" -)
-        checks=("-Derrorprone.excluded=.*/generated-sources/.*|(?!.*/($changed)[.]java).*/src/test/.*")
+    local changed
+    changed=$(changed_classes | paste -sd '|' -)
+    if lints_everything; then
+        run_tests -Plint
+    elif [[ -n $changed ]]; then
+        run_tests -Plint "-Derrorprone.excluded=(?!.*/($changed)[.]java).*" "-DspotlessFiles=.*/($changed)[.]java"
+    else
+        run_tests
     fi
-    maven "${checks[@]}" -Dtest.tags='smoke | !(search | extended | laboratory)' -Dtest.parallelism=6 \
-        -Dfuzz.seeds=10 -Dcontract.seeds=10 -Darchive.skip "$brief_jvm" package || status=1
-    # The second run fetches the formatter if that was missing, and says what is wrong.
-    wait "$formatter" || check_format || status=1
-    return $status
 }
 
 run_classes() { # CLASS[#METHOD],... [MAVEN-ARGUMENT...]
     local modules=proto,daemon
     [[ $(files_of "$1") != *cluster-sim/* ]] || modules+=,cluster-sim
-    test_unchecked -pl "$modules" -Dmaven.compiler.useIncrementalCompilation=false \
+    run_tests -pl "$modules" -Dmaven.compiler.useIncrementalCompilation=false \
         -Dtest="$1" -Dsurefire.failIfNoSpecifiedTests=false "${@:2}" || return 1
     # Maven cannot be told to insist on a test in one module only.
     grep -qs '<testcase ' {daemon,cluster-sim}/target/surefire-reports/TEST-*.xml ||
@@ -159,19 +168,20 @@ run_busy_quickstarts() (
 
 run_part() { # PART
     case $1 in
-        fast) test_unchecked -Dtest.tags='none()' -Dfuzz.seeds=4 -Dcontract.seeds=3 "$brief_jvm" ;;
+        fast) run_tests -Dtest.tags='none()' -Dcontract.seeds=3 ;;
         usual) run_usual ;;
-        # The tests that the two depths above run with fewer seeds.
-        seeds) run_classes FuzzTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest ;;
-        search)
-            local own='**/RegressionsTest.java,**/DefectsTest.java,**/PlantedMistakesTest.java'
-            test_unchecked -Dtest.tags=search -Dsurefire.excludes="$own,**/TakeoverCrashesTest.java"
+        regressions) run_classes ScenariosTest ;;
+        extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release)' ;;
+        search) run_tests -Pfull -Dtest.tags='search & !release' ;;
+        clusters) build && run_tests -Pfull "$retry" -Dtest.tags='laboratory & !(smoke | release)' ;;
+        long-clusters) build && run_tests -Pfull "$retry" -Dtest.tags='laboratory & release' ;;
+        seeds)
+            run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \
+                -Dcontract.seeds=40
             ;;
-        regressions) run_classes RegressionsTest ;;
         defects) run_classes DefectsTest ;;
-        mistakes) run_classes PlantedMistakesTest ;;
+        mistakes) run_classes 'PlantedMistakes*Test' ;;
         crashes) run_classes TakeoverCrashesTest ;;
-        extended) test_unchecked -Dtest.tags=extended ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations ;;
         login) build && deploy/check-page --login ;;
@@ -180,10 +190,12 @@ run_part() { # PART
         quickstart) deploy/quickstart --check ;;
         quickstart-hyperv) deploy/quickstart --hyperv --check ;;
         quickstart-busy) run_busy_quickstarts ;;
-        endurance) run_classes LinuxGuestLabTest -Ddrover.endurance=true -Ddrover.endurance.rounds="$(repeats 20)" ;;
+        endurance)
+            run_classes LinuxGuestLabTest "$retry" -Ddrover.endurance=true -Ddrover.endurance.rounds="$(repeats 20)"
+            ;;
         packages) deploy/package && deploy/check-packages ;;
         reproducible) deploy/check-reproducible ;;
         upgrade-*) deploy/check-upgrade "${1#upgrade-}" ;;
-        *) run_classes "$1" ;;
+        *) if has_clusters "$1"; then run_classes "$1" "$retry"; else run_classes "$1"; fi ;;
     esac
 }

@@ -42,8 +42,8 @@ print_left_out() { # PART...
         echo "  these parts, which deploy/test PART or --all runs:"
         fold -s -w 110 <<<"${*//,/ }" | sed 's/^/    /'
     fi
-    ! checked_commit >/dev/null ||
-        echo "  Error Prone on the tests that are the same in origin; CI=true deploy/test checks all"
+    lints_everything ||
+        echo "  the static checks of unchanged files; CI=true deploy/test checks all files"
     skipped=$(read_reports '
         /<testcase / { name = attribute("classname"); sub(/.*\./, "", name); sub(/\[.*/, "", name) }
         /<skipped/ { print name }' | sort | uniq -c | awk '{ printf "%s (%s) ", $2, $1 }')

@@ -21,6 +21,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plays histories twice, once with every sentence of Drover replaced. Programs must see no difference. */
+@Tag("extended")
 class RewordingTest {
     private static final ClassLoader REWORDED = new RewordingLoader();
 
@@ -59,7 +60,7 @@ class RewordingTest {
         assertSameInOtherWords(Files.readString(Path.of("src/test/resources/scenarios", name + ".yaml")));
     }
 
-    @Tag("search")
+    @Tag("release")
     @ParameterizedTest
     @EnumSource(names = {"SWARM", "HEALTH", "OUTSIDER", "PLANS", "MOVES"})
     void randomHistoriesGoTheSameWayInAnyWords(Profile profile) throws Exception {

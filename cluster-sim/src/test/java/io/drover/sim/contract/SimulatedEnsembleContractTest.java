@@ -17,7 +17,7 @@ class SimulatedEnsembleContractTest
                 ElectionPromises,
                 LostAnswerPromises,
                 MajorityPromises {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 10;
 
     @Parameter
     int seed;

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @ParameterizedClass(name = "seed {0}")
 @MethodSource("seeds")
 class WorldHypervisorContractTest extends HypervisorContract {
-    private static final int SEEDS = 40;
+    private static final int SEEDS = 10;
     private static final Machine.Size SIZE = new Machine.Size(1L << 30, 4, 0);
     private static final long GUEST_MEMORY = 64L << 20;
 

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ResourceLockTarget;
 @Execution(ExecutionMode.CONCURRENT)
 @ResourceLock(value = CoordinationStage.SERVERS, mode = ResourceAccessMode.READ, target = ResourceLockTarget.CHILDREN)
 @ExtendWith(SharedEnsemble.class)
+@Tag("extended")
 class ZooKeeperContractTest
         implements RecordPromises, WatchPromises, MembershipPromises, ElectionPromises, LostAnswerPromises {
     private CoordinationStage stage;

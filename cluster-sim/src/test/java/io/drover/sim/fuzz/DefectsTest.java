@@ -6,6 +6,8 @@ import io.drover.sim.shell.Defect;
 import java.util.Optional;
 import java.util.OptionalInt;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -13,7 +15,8 @@ import org.junit.jupiter.params.provider.EnumSource;
  * Guards that are left out are missed. These are the ones that few histories find; the whole table is {@code drover-sim
  * fuzz --defect all}.
  */
-@Tag("search")
+@Tag("release")
+@Execution(ExecutionMode.CONCURRENT)
 class DefectsTest {
     private static final long SEEDS = 60;
 

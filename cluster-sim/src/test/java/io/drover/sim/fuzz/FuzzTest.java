@@ -11,6 +11,7 @@ import io.drover.sim.scenario.ScenarioWriter;
 import io.drover.sim.shell.Defect;
 import io.drover.sim.shell.Defects;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -21,31 +22,36 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** A fixed budget of random histories. The long search is {@code drover-sim fuzz --minutes 60}. */
 @Order(4)
+@Execution(ExecutionMode.CONCURRENT)
 class FuzzTest {
     private static final long SEEDS = Long.getLong("fuzz.seeds", 400);
 
-    /** deploy/test names another one for each commit, so that each plays histories that none before it has played. */
-    private static final long FRESH = Long.getLong("fuzz.fresh", SEEDS + 1);
+    /** The first fresh seed. deploy/test derives it from the commit, so that a rerun plays the same histories. */
+    private static final long FRESH = Long.getLong("fuzz.fresh", Instant.now().getEpochSecond());
 
     @ParameterizedTest
     @EnumSource(Profile.class)
+    @Tag("release")
     void noPromiseIsBroken(Profile profile) {
         play(profile, 1, SEEDS / 20);
     }
 
     @ParameterizedTest
     @EnumSource(Profile.class)
-    void noPromiseIsBrokenInHistoriesThatAreNewWithEachCommit(Profile profile) {
+    @Tag("search")
+    void noPromiseIsBrokenWithFreshSeeds(Profile profile) {
         play(profile, FRESH, SEEDS / 50);
     }
 
     @Test
-    @Tag("search")
+    @Tag("release")
     void everyCheckJudgesAndFewPausesAreExcused() {
         Tally tally = new Tally();
         Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 10, Profile.HARM, 40)

@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Random histories find the mistakes that a tired programmer makes. */
-@Tag("search")
+@Tag("release")
 class PlantedMistakesTest {
     private static final String HOLDER = "engine.lease.LeaseHolder";
     private static final String COUNT = "ends[known - needed]";

@@ -42,6 +42,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** What comes of a host that lets its caller down when a VM is started, stopped, registered, or looked at. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("integration")
+@Tag("extended")
 class MisbehavingCallsTest {
     private static final Duration SOON = Duration.ofSeconds(30);
     private static final Duration CALL = Duration.ofSeconds(10);

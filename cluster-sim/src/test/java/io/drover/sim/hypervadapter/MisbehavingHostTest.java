@@ -40,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
  */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("integration")
+@Tag("extended")
 class MisbehavingHostTest {
     private static final VmId VM = new VmId("vm1");
     private static final long MEMORY_MIB = 64;

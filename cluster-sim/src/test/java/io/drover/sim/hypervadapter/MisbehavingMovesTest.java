@@ -29,6 +29,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Migrations between hosts that lie, lose answers or refuse. The VM must end up running exactly once. */
 @Execution(ExecutionMode.CONCURRENT)
 @Tag("integration")
+@Tag("extended")
 class MisbehavingMovesTest extends MisbehavingMovesFixture {
 
     /** A move that is under way. */

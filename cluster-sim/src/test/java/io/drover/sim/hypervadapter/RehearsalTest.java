@@ -41,6 +41,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of a rehearsal and the part of each host, without the agents' network. */
 @Tag("integration")
+@Tag("extended")
 class RehearsalTest {
     private RehearsalStage stage;
 
@@ -98,7 +99,6 @@ class RehearsalTest {
         return Misbehaviour.forms().stream().filter(form -> !form.isHostile());
     }
 
-    @Tag("extended")
     @ParameterizedTest
     @MethodSource("harmlessForms")
     void anotherFormPasses(Misbehaviour form) throws IOException {

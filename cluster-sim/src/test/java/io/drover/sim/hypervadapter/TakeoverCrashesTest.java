@@ -38,6 +38,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * A takeover and a retirement are broken off after each of their steps. There is a VM for each step, so that all are tried
  * side by side.
  */
+@Tag("extended")
 class TakeoverCrashesTest {
     /** More than a takeover has. A step is whatever changes a file or the host. */
     private static final int STEPS = 22;
@@ -79,7 +80,7 @@ class TakeoverCrashesTest {
         return all;
     }
 
-    @Tag("search")
+    @Tag("release")
     @ParameterizedTest
     @MethodSource("forms")
     void nothingIsLostInAnyForm(Misbehaviour form, boolean hasCheckpoints) throws IOException {

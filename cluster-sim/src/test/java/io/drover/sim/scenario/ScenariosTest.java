@@ -17,10 +17,13 @@ import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Order(3)
+@Execution(ExecutionMode.CONCURRENT)
 class ScenariosTest {
     private static final Path FOLDER = Path.of("src/test/resources/scenarios");
 

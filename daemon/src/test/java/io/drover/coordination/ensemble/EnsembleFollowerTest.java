@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
+@Tag("extended")
 class EnsembleFollowerTest {
     private static final Duration LIMIT = Duration.ofMinutes(1);
 

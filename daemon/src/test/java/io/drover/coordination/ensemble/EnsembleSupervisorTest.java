@@ -23,6 +23,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
+@Tag("extended")
 class EnsembleSupervisorTest {
     private static final Duration LIMIT = Duration.ofSeconds(30);
 

@@ -14,6 +14,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("integration")
 @ExtendWith(SharedEnsemble.class)
+@Tag("extended")
 class EnsembleFailureTest {
     private TestEnsemble ensemble;
     private ClusterFixture fixture;

@@ -18,6 +18,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 
 @Tag("integration")
 @ExtendWith(SharedEnsemble.class)
+@Tag("extended")
 class LostAnswersTest {
     private ClusterFixture fixture;
     private Proxied hv1;

@@ -27,6 +27,7 @@ import org.junit.jupiter.api.extension.ExtendWith;
 /** The store keeps each node's assignments in step with the VM records. */
 @Tag("integration")
 @ExtendWith(SharedEnsemble.class)
+@Tag("extended")
 class ZooKeeperAssignmentsTest extends RecordStoreFixture {
 
     @Test

@@ -27,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
+@Tag("extended")
 class FenceAgentDeviceTest {
     private static final String PASSWORD = "s3cret $(id) 'x' \"y\"";
 

@@ -53,6 +53,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The contract, by real guests. */
 @Order(2)
 @Tag("integration")
+@Tag("extended")
 class QemuHypervisorTest extends HypervisorContract {
     private static final int HZ = 100;
     private static final long WORKING_SET = 64L << 20;

@@ -33,6 +33,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Which file of a disk is used and which is deleted, wherever a move has stopped. */
 @Tag("integration")
+@Tag("extended")
 class DiskCopiesTest {
     private static final VmId VM = new VmId("db");
 

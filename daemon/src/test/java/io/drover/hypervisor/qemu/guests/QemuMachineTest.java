@@ -47,6 +47,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /** The machines that guests get, and the hosts that cannot give them. */
 @Tag("integration")
+@Tag("extended")
 class QemuMachineTest {
     @TempDir
     private Path folder;

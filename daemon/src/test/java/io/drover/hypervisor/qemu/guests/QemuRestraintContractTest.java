@@ -21,6 +21,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
 @Tag("integration")
+@Tag("extended")
 class QemuRestraintContractTest extends RestraintContract {
     @TempDir
     private Path folder;

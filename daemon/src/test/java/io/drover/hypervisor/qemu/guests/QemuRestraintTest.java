@@ -37,6 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** The guard's own way to guests, on real ones, beside an agent that has its own. */
 @Tag("integration")
+@Tag("extended")
 class QemuRestraintTest {
     private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final VmId VM = new VmId("Büro PC");

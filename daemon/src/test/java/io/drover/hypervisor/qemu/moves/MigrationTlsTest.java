@@ -41,6 +41,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Tag("integration")
+@Tag("extended")
 class MigrationTlsTest {
     private static final VmId VM = new VmId("vm");
 
