@@ -12,14 +12,12 @@ import java.util.stream.Stream;
 
 /** Starts Drover in its own process, with the class archives of {@code drover-archive} if they exist. */
 final class JavaProcess {
-    /** Many JVMs start at once here, and verifying their bytecode would take much of that time. */
+    /** Chosen for a fast start, because many JVMs start at once here. */
     static final List<String> FLAGS = List.of(
             "-XX:+UseSerialGC",
             "-XX:TieredStopAtLevel=1",
             "-Xss512k",
             "-XX:-UsePerfData",
-            "-XX:+UnlockDiagnosticVMOptions",
-            "-XX:-BytecodeVerificationRemote",
             "-Xlog:cds=off",
             "-Dio.grpc.netty.shaded.io.netty.jfr.enabled=false");
 
