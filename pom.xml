@@ -47,6 +47,8 @@
     <!-- The files that Error Prone and NullAway leave out, as a regular expression without spaces. -->
     <errorprone.excluded>.*/generated-(test-)?sources/.*</errorprone.excluded>
     <archive.skip>false</archive.skip>
+    <!-- Makes Eclipse and VS Code run the annotation processor that generates the record builders. -->
+    <m2e.apt.activation>jdt_apt</m2e.apt.activation>
   </properties>
 
   <dependencyManagement>
@@ -305,6 +307,10 @@
         <version>3.11.0</version>
         <configuration>
           <java>
+            <includes>
+              <include>src/*/java/**/*.java</include>
+              <include>deploy/java/*.java</include>
+            </includes>
             <palantirJavaFormat>
               <version>2.103.0</version>
             </palantirJavaFormat>
@@ -403,6 +409,28 @@
                 <goals>
                   <goal>check</goal>
                 </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <!-- The packager runs from source, and is compiled only to be checked. -->
+                <id>packager</id>
+                <inherited>false</inherited>
+                <goals>
+                  <goal>compile</goal>
+                </goals>
+                <configuration>
+                  <compileSourceRoots>${project.basedir}/deploy/java</compileSourceRoots>
+                  <compilerArgs>
+                    <arg>${javac.warnings}</arg>
+                    <arg>-XDcompilePolicy=simple</arg>
+                    <arg>--should-stop=ifError=FLOW</arg>
+                    <arg>-Xplugin:ErrorProne -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=deploy</arg>
+                  </compilerArgs>
+                </configuration>
               </execution>
             </executions>
           </plugin>

@@ -12,8 +12,6 @@
 
   <properties>
     <test.clusters>2</test.clusters>
-    <!-- Makes Eclipse and VS Code run the annotation processor that generates the record builders. -->
-    <m2e.apt.activation>jdt_apt</m2e.apt.activation>
   </properties>
 
   <dependencies>

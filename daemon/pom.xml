@@ -10,11 +10,6 @@
   <artifactId>drover-daemon</artifactId>
   <name>Drover daemon and command</name>
 
-  <properties>
-    <!-- Makes Eclipse and VS Code run the annotation processor that generates the record builders. -->
-    <m2e.apt.activation>jdt_apt</m2e.apt.activation>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.drover</groupId>
