@@ -149,6 +149,7 @@ needs_of() { # PART
             needs_linux_guest
             needs ip iproute2
             needs pgrep procps
+            needs as binutils
             needs rpmbuild rpm
             needs go-md2man go-md2man
             needs mmdebstrap mmdebstrap

@@ -22,9 +22,9 @@ upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
 # Prints both tiers in parts that are short enough for .ci/run: the cluster tests come in groups of classes.
 rotating_parts() {
     { full_parts && release_parts; } | grep -vxE '(long-)?clusters'
-    local clusters alone='@Tag\("slow"\)|@Isolated'
+    local clusters alone='@Tag\("release"\)|@Isolated'
     mapfile -t clusters < <(cluster_tests)
-    # Two clusters run at a time. A slow one has the machine to itself.
+    # Two clusters run at a time. A class with long tests is a part of its own.
     grep -LE "$alone" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
     grep -lE "$alone" "${clusters[@]}" | class_names
 }
@@ -48,7 +48,7 @@ has_history_for() { # PART
 
 # Prints the files of the tests with whole clusters, except the one that deploy/check-upgrade runs.
 cluster_tests() {
-    grep -rlE --include='*Test.java' '@WithClusters|@Tag\("laboratory"\)' cluster-sim/src/test/java |
+    grep -rl --include='*Test.java' @WithClusters cluster-sim/src/test/java |
         grep -v /UpgradeLabTest.java | LC_ALL=C sort
 }
 
@@ -130,6 +130,11 @@ run_classes() { # CLASS[#METHOD],... [MAVEN-ARGUMENT...]
         ! echo "deploy/test: no test matches $1"
 }
 
+# With the class archives of the services, a cluster starts in about half the processor time.
+run_clusters() { # TAGS
+    build && deploy/bin/drover-archive && run_tests "$retry" -Dtest.tags="$1"
+}
+
 # The limit is about four times what the script needs. It also fetches the JDK.
 run_wine() {
     timeout --foreground --verbose 8m deploy/check-wine &&
@@ -173,8 +178,8 @@ run_part() { # PART
         regressions) run_classes ScenariosTest ;;
         extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release)' ;;
         search) run_tests -Pfull -Dtest.tags='search & !release' ;;
-        clusters) build && run_tests -Pfull "$retry" -Dtest.tags='laboratory & !(smoke | release)' ;;
-        long-clusters) build && run_tests -Pfull "$retry" -Dtest.tags='laboratory & release' ;;
+        clusters) run_clusters 'laboratory & !(smoke | release)' ;;
+        long-clusters) run_clusters 'laboratory & release' ;;
         seeds)
             run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \
                 -Dcontract.seeds=40

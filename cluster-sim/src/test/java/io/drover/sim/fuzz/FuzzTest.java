@@ -33,9 +33,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class FuzzTest {
     private static final long SEEDS = Long.getLong("fuzz.seeds", 400);
 
-    /** The first fresh seed. deploy/test derives it from the commit, so that a rerun plays the same histories. */
-    private static final long FRESH = Long.getLong("fuzz.fresh", Instant.now().getEpochSecond());
-
     @ParameterizedTest
     @EnumSource(Profile.class)
     @Tag("release")
@@ -47,7 +44,9 @@ class FuzzTest {
     @EnumSource(Profile.class)
     @Tag("search")
     void noPromiseIsBrokenWithFreshSeeds(Profile profile) {
-        play(profile, FRESH, SEEDS / 50);
+        // deploy/test derives the first seed from the commit, so that a rerun plays the same histories.
+        long first = Long.getLong("fuzz.fresh", Instant.now().getEpochSecond());
+        play(profile, first, SEEDS / 50);
     }
 
     @Test

@@ -9,7 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 
 /**
- * Writes floppy images of the demo guest: a boot sector, assembled at build time from {@code src/main/guest/guest.S},
+ * Writes floppy images of the demo guest: a boot sector, assembled from {@code src/main/guest/guest.S},
  * that writes a counter to its serial port ({@link SerialLog}) and first disk ({@link GuestDisk}). Images differ only
  * in the parameters at the end of the sector.
  */
@@ -96,7 +96,7 @@ public final class GuestImage {
         try (InputStream resource = GuestImage.class.getResourceAsStream(RESOURCE)) {
             if (resource == null) {
                 throw new IOException("the program lacks its demonstration guest " + RESOURCE
-                        + " (expected: made by the build from src/main/guest/guest.S)");
+                        + " (expected: in the jar, assembled from src/main/guest/guest.S)");
             }
             byte[] sector = resource.readAllBytes();
             String mark = sector.length == SECTOR_BYTES
