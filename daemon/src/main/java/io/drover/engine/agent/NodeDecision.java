@@ -34,8 +34,8 @@ public sealed interface NodeDecision {
 
     /**
      * Call the hypervisor: {@link NodeEvent.Done}, {@link NodeEvent.TakenOver} or {@link NodeEvent.Failed}, unless it is
-     * a background call. One that makes a guest run or deletes files fails with {@link FailureKind#NO_LEASE} unless the
-     * lease was held continuously since the decision.
+     * a background call. One that makes a guest run or removes a definition fails with {@link FailureKind#NO_LEASE}
+     * unless the lease was held continuously since the decision.
      *
      * @param record the VM's record; may be empty for a call that needs only the VM's name
      */
