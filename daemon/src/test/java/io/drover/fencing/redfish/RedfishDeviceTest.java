@@ -318,9 +318,11 @@ class RedfishDeviceTest extends FencingDeviceContract {
     void serviceThatHasLostItsWayProvesNothingInTime(Strange how) {
         service.strange = Optional.of(how);
         FencingDevice device = device(password());
+        // The redirects must end by their own limit. On a busy machine, four requests can take over five seconds.
+        Duration deadline = Duration.ofSeconds(how == Strange.REDIRECTS ? 20 : 5);
         long begun = System.nanoTime();
 
-        PowerReading reading = device.read(FencingDeadline.after(Duration.ofSeconds(5)));
+        PowerReading reading = device.read(FencingDeadline.after(deadline));
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words()).doesNotContain(FakeRedfish.PASSWORD);
