@@ -32,7 +32,8 @@ function Sync-Emulator {
             log           = [bool] (@($own.Registry.Keys) -like '*VMMS-Admin')
             migration     = $own.VMHost.VirtualMachineMigrationEnabled
             kerberos      = $own.VMHost.VirtualMachineMigrationAuthenticationType -eq 'Kerberos'
-            networks      = $own.Networks -join ','
+            # The installer ignores loopback addresses, so the mock has 192.0.2.x where an emulated host has 127.0.2.x.
+            networks      = ($own.Networks -replace '^192\.0\.2\.', '127.0.2.') -join ','
         }
     }
 }
