@@ -11,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
@@ -107,6 +108,7 @@ class KernelRecordsTest {
 
     /** The real program reads a file as if it were this host's log. */
     @Test
+    @Tag("extended")
     @EnabledOnOs(OS.LINUX)
     void dmesgGivesWhatIsRecentWhateverItsLevelAndTheUptime() throws IOException {
         long uptime = (long)
