@@ -248,6 +248,10 @@
           <configuration>
             <groups>${test.tags}</groups>
             <trimStackTrace>false</trimStackTrace>
+            <environmentVariables>
+              <!-- Java encodes file names by the locale, and some test VMs have names outside ASCII. -->
+              <LC_ALL>C.UTF-8</LC_ALL>
+            </environmentVariables>
           </configuration>
         </plugin>
         <plugin>
