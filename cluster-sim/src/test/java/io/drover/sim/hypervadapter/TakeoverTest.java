@@ -237,7 +237,7 @@ class TakeoverTest {
         failOver("HV1", "HV2");
         hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
 
-        assertThatThrownBy(vm.agent("HV1")::retire).hasMessageContaining("does not find");
+        assertThatThrownBy(vm.agent("HV1")::retire).hasMessageContaining("the share cannot be reached");
         assertThat(vm.on("HV1")).isPresent();
     }
 

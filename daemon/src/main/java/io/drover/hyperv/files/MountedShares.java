@@ -1,238 +1,302 @@
 package io.drover.hyperv.files;
 
-import com.sun.nio.file.ExtendedOpenOption;
+import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hypervisor.Mounts;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileSystemException;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystems;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.Stream;
+import java.util.UUID;
+import java.util.concurrent.Callable;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /**
- * The shares as this process's own system shows them. Windows refuses by itself what another handle's sharing mode
- * forbids. Other systems have no such modes, so there a file's lock stands for them.
+ * The shares as this process's operating system shows them. Adds time limits and temporary files to {@link FileCalls}.
+ * Each visible change is a call of its own, so an operation that timed out earlier does not go on to make it.
  */
 public final class MountedShares implements ShareFiles {
-    private static final boolean HAS_SHARING_MODES =
-            System.getProperty("os.name", "").startsWith("Windows");
+    private static final boolean IS_WINDOWS =
+            FileSystems.getDefault().getSeparator().equals("\\");
 
-    private static final Duration CALL = Duration.ofSeconds(30);
+    /** A Windows file server delays an open for up to 35 s while it breaks the lease of a dead client. */
+    private static final Duration CALL_LIMIT = Duration.ofSeconds(45);
 
-    /** A copy that is slower than this has stopped. */
-    private static final long SLOWEST_BYTES_PER_SECOND = 10L << 20;
+    private static final Duration PROGRESS_INTERVAL = Duration.ofMillis(100);
+
+    /** The last flush of a large copy reports no progress, so it gets this many call limits. */
+    private static final int FINAL_FLUSH_LIMITS = 10;
+
+    /** A failed operation waits this fraction of the call limit for its cleanup, which then continues unobserved. */
+    private static final int CLEANUP_DIVISOR = 4;
 
     /** A VM's state can be as large as its memory. Its other files are far below this. */
     private static final long DIGESTED_BYTES_MAX = 64L << 20;
-
-    /** A call that hangs keeps its thread until the system gives the share up. */
-    private static final ExecutorService THREADS = Executors.newCachedThreadPool(task -> {
-        Thread thread = new Thread(task, "drover-shares");
-        thread.setDaemon(true);
-        return thread;
-    });
 
     /** Tells whether a file is in use, on a system without sharing modes. */
     public interface Locks {
         boolean allow(Path file, Tolerance tolerance) throws IOException;
     }
 
+    private interface Step {
+        void run() throws IOException;
+    }
+
     private final Mounts mounts;
-    private final Locks locks;
+    private final FileCalls system;
+    private final Duration limit;
 
     public MountedShares(Mounts mounts) {
-        this(mounts, MountedShares::canLock);
+        this(mounts, PosixFileCalls::canLock);
     }
 
     /** For a process that holds such locks itself, and so cannot try them. */
     public MountedShares(Mounts mounts, Locks locks) {
-        this.mounts = mounts;
-        this.locks = locks;
+        this(mounts, IS_WINDOWS ? new Win32FileCalls() : new PosixFileCalls(locks), CALL_LIMIT);
     }
 
-    private interface Call<T> {
-        T on(Path file) throws IOException;
+    MountedShares(Mounts mounts, FileCalls system, Duration limit) {
+        this.mounts = mounts;
+        this.system = system;
+        this.limit = limit;
     }
 
     @Override
     public List<String> list(String folder) throws IOException {
-        return within(CALL, folder, path -> {
-            try (Stream<Path> entries = Files.list(path)) {
-                return entries.map(entry -> String.valueOf(entry.getFileName()))
-                        .sorted()
-                        .toList();
-            }
-        });
+        SharePath path = SharePath.of(mounts, folder);
+        return get(path, () -> system.list(path)).stream().sorted().toList();
     }
 
     @Override
     public void probe(String file, Tolerance tolerance) throws IOException {
-        within(CALL, file, path -> {
-            if (HAS_SHARING_MODES) {
-                return withSharingModes(file, path, same -> {
-                    FileChannel.open(
-                                    same,
-                                    StandardOpenOption.READ,
-                                    ExtendedOpenOption.NOSHARE_WRITE,
-                                    tolerance == Tolerance.NOBODY
-                                            ? ExtendedOpenOption.NOSHARE_READ
-                                            : ExtendedOpenOption.NOSHARE_WRITE)
-                            .close();
-                    return same;
-                });
-            }
-            requireLock(file, path, tolerance);
-            return path;
-        });
+        SharePath path = SharePath.of(mounts, file);
+        run(path, () -> system.probe(path, tolerance));
     }
 
     @Override
     public byte[] read(String file) throws IOException {
-        return using(CALL, file, Tolerance.READERS, Files::readAllBytes);
+        SharePath path = SharePath.of(mounts, file);
+        return get(path, () -> system.read(path));
     }
 
     @Override
     public Stamp stamp(String file) throws IOException {
-        return using(CALL, file, Tolerance.READERS, path -> {
-            BasicFileAttributes found = Files.readAttributes(path, BasicFileAttributes.class);
-            String digest = found.size() > DIGESTED_BYTES_MAX ? "" : digest(Files.readAllBytes(path));
-            return new Stamp(found.size(), found.lastModifiedTime().toInstant(), digest);
+        SharePath path = SharePath.of(mounts, file);
+        return get(path, () -> {
+            FileCalls.Metadata found = system.metadata(path);
+            if (found.size() > DIGESTED_BYTES_MAX) {
+                system.requireReadable(path);
+                return new Stamp(found.size(), found.modified(), "");
+            }
+            return new Stamp(found.size(), found.modified(), digest(system.read(path)));
         });
     }
 
-    private static String digest(byte[] content) {
-        try {
-            return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-        } catch (NoSuchAlgorithmException e) {
-            throw new AssertionError("every Java has SHA-256", e);
-        }
+    private static String digest(byte[] content) throws NoSuchAlgorithmException {
+        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
+    }
+
+    @Override
+    public long size(String file) throws IOException {
+        SharePath path = SharePath.of(mounts, file);
+        return get(path, () -> system.metadata(path)).size();
+    }
+
+    @Override
+    public long freeSpace(String folder) throws IOException {
+        SharePath path = SharePath.of(mounts, folder);
+        return get(path, () -> system.freeSpace(path));
     }
 
     @Override
     public void write(String file, String text) throws IOException {
-        within(CALL, file, path -> {
-            Files.createDirectories(path.resolveSibling(""));
-            Path draft = path.resolveSibling(path.getFileName() + ".new");
-            Files.writeString(draft, text);
-            flush(draft);
-            return Files.move(draft, path, StandardCopyOption.ATOMIC_MOVE);
-        });
+        SharePath path = SharePath.of(mounts, file);
+        SharePath temporary = temporaryFor(path);
+        byte[] content = text.getBytes(StandardCharsets.UTF_8);
+        ShareCall<?> writing = startStep(path, () -> withFolders(path, () -> system.create(temporary, content)));
+        try {
+            writing.result(limit);
+            run(path, () -> system.replace(temporary, path));
+        } catch (IOException e) {
+            discard(temporary, writing, e);
+            throw e;
+        }
     }
 
     @Override
-    public void copy(String file, String target) throws IOException {
-        Path to = local(target);
-        Duration time = CALL.plusSeconds(within(CALL, file, Files::size) / SLOWEST_BYTES_PER_SECOND);
-        using(time, file, Tolerance.READERS, path -> {
-            Files.createDirectories(to.resolveSibling(""));
-            // Windows has the file server do this by itself.
-            Files.copy(path, to);
-            flush(to);
-            return to;
-        });
+    public void copy(String file, String target, Progress progress) throws IOException {
+        SharePath from = SharePath.of(mounts, file);
+        SharePath to = SharePath.of(mounts, target);
+        long size = size(file);
+        run(to, () -> prepareTarget(to));
+        SharePath temporary = temporaryFor(to);
+        AtomicLong copied = new AtomicLong();
+        AtomicBoolean isCancelled = new AtomicBoolean();
+        ShareCall<?> copying = startStep(
+                from,
+                () -> system.copy(from, temporary, bytes -> {
+                    copied.set(bytes);
+                    return !isCancelled.get();
+                }));
+        try {
+            awaitCopy(copying, to, copied, size, progress);
+            run(to, () -> system.rename(temporary, to));
+        } catch (IOException | RuntimeException | Error e) {
+            isCancelled.set(true);
+            discard(temporary, copying, e);
+            throw e;
+        }
     }
 
-    private static void flush(Path file) throws IOException {
-        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.WRITE)) {
-            channel.force(true);
+    private void awaitCopy(ShareCall<?> copying, SharePath target, AtomicLong copied, long size, Progress progress)
+            throws IOException {
+        long reported = 0;
+        Duration stalled = Duration.ZERO;
+        while (!copying.endsWithin(PROGRESS_INTERVAL)) {
+            long bytes = copied.get();
+            stalled = bytes > reported ? Duration.ZERO : stalled.plus(PROGRESS_INTERVAL);
+            reported = bytes;
+            progress.copied(bytes);
+            boolean isFinalFlush = bytes >= size && size > FileCalls.FLUSH_INTERVAL_BYTES;
+            if (stalled.compareTo(isFinalFlush ? limit.multipliedBy(FINAL_FLUSH_LIMITS) : limit) >= 0) {
+                throw target.failure(Kind.SLOW, "the copy has made no progress for " + stalled.toSeconds() + " s");
+            }
+        }
+        copying.result(limit);
+        progress.copied(Math.max(size, copied.get()));
+    }
+
+    /** The name is unique, because another host, or a call that has timed out, may be writing the same target. */
+    private static SharePath temporaryFor(SharePath target) {
+        return target.sibling(
+                target.fileName() + "." + UUID.randomUUID().toString().substring(0, 8) + ".partial");
+    }
+
+    /** Creates the target's folder, or removes from it what earlier copies to this target have left. */
+    private void prepareTarget(SharePath target) throws IOException {
+        List<String> names;
+        try {
+            names = system.list(target.parent());
+        } catch (NoSuchFileException e) {
+            createFolders(target.parent());
+            return;
+        }
+        if (names.contains(target.fileName())) {
+            throw target.failure(Kind.EXISTS, "it already exists");
+        }
+        Pattern temporary = Pattern.compile(Pattern.quote(target.fileName()) + "\\.\\p{XDigit}{8}\\.partial");
+        for (String name : names.stream().filter(temporary.asMatchPredicate()).toList()) {
+            try {
+                system.delete(target.sibling(name));
+            } catch (NoSuchFileException | InUse e) {
+                // It is not in the way of this copy.
+            }
+        }
+    }
+
+    private void discard(SharePath temporary, ShareCall<?> writer, Throwable failure) {
+        try {
+            writer.followedBy(() -> {
+                        system.delete(temporary);
+                        return temporary;
+                    })
+                    .result(limit.dividedBy(CLEANUP_DIVISOR));
+        } catch (NoSuchFileException e) {
+            // It was never created, or Windows has removed it.
+        } catch (IOException e) {
+            failure.addSuppressed(e);
         }
     }
 
     @Override
     public void rename(String file, String target) throws IOException {
-        Path to = local(target);
-        using(CALL, file, Tolerance.NOBODY, path -> Files.move(path, to));
+        SharePath from = SharePath.of(mounts, file);
+        SharePath to = SharePath.of(mounts, target);
+        if (!from.root().equals(to.root())) {
+            throw from.failure(Kind.OTHER_VOLUME, "a rename cannot leave its share");
+        }
+        try {
+            run(from, () -> system.rename(from, to));
+        } catch (NoSuchFileException e) {
+            run(from, () -> {
+                // A missing source must not leave new folders behind.
+                system.metadata(from);
+                createFolders(to.parent());
+            });
+            run(from, () -> system.rename(from, to));
+        }
     }
 
     @Override
-    public void delete(String path) throws IOException {
+    public void delete(String file) throws IOException {
+        SharePath path = SharePath.of(mounts, file);
         try {
-            using(CALL, path, Tolerance.NOBODY, Files::deleteIfExists);
-        } catch (NoSuchFileException | DirectoryNotEmptyException e) {
-            // Either way there is nothing to do.
+            run(path, () -> system.delete(path));
+        } catch (NoSuchFileException e) {
+            // There is nothing to do.
         }
     }
 
-    /** Makes a call that other handles may stand in the way of. */
-    private <T> T using(Duration time, String file, Tolerance tolerance, Call<T> call) throws IOException {
-        return within(time, file, path -> {
-            if (HAS_SHARING_MODES) {
-                return withSharingModes(file, path, call);
-            }
-            if (!Files.isDirectory(path)) {
-                requireLock(file, path, tolerance);
-            }
-            return call.on(path);
+    private void withFolders(SharePath path, Step creation) throws IOException {
+        try {
+            creation.run();
+        } catch (NoSuchFileException e) {
+            createFolders(path.parent());
+            creation.run();
+        }
+    }
+
+    /** Never creates the share's own folder, which would put the files on a local disk. */
+    private void createFolders(SharePath folder) throws IOException {
+        if (folder.isRoot() || !folder.local().startsWith(folder.root())) {
+            throw new NoSuchFileException(folder.name());
+        }
+        withFolders(folder, () -> system.createFolder(folder));
+    }
+
+    private void run(SharePath path, Step step) throws IOException {
+        startStep(path, step).result(limit);
+    }
+
+    private <T> T get(SharePath path, Callable<T> operation) throws IOException {
+        return start(path, operation).result(limit);
+    }
+
+    private ShareCall<?> startStep(SharePath path, Step step) {
+        return start(path, () -> {
+            step.run();
+            return path;
         });
     }
 
-    /**
-     * Java gives a sharing violation no type, and only a text in the system's language. A lost share has none either, but
-     * does not show the file.
-     */
-    private static <T> T withSharingModes(String file, Path path, Call<T> call) throws IOException {
+    private <T> ShareCall<T> start(SharePath path, Callable<T> operation) {
+        return ShareCall.start(path, () -> {
+            try {
+                return operation.call();
+            } catch (NoSuchFileException e) {
+                requireShare(path);
+                throw e;
+            }
+        });
+    }
+
+    private void requireShare(SharePath path) throws IOException {
         try {
-            return call.on(path);
-        } catch (FileSystemException e) {
-            throw e.getClass() == FileSystemException.class && Files.exists(path) ? new InUse(file) : e;
-        }
-    }
-
-    private void requireLock(String file, Path path, Tolerance tolerance) throws IOException {
-        if (!locks.allow(path, tolerance)) {
-            throw new InUse(file);
-        }
-    }
-
-    private static boolean canLock(Path file, Tolerance tolerance) throws IOException {
-        boolean isShared = tolerance == Tolerance.READERS;
-        try (FileChannel channel =
-                FileChannel.open(file, isShared ? StandardOpenOption.READ : StandardOpenOption.WRITE)) {
-            return channel.tryLock(0, Long.MAX_VALUE, isShared) != null;
-        } catch (OverlappingFileLockException e) {
-            return false;
-        }
-    }
-
-    private Path local(String path) throws IOException {
-        return mounts.localPath(path)
-                .orElseThrow(() -> new FileSystemException(
-                        path,
-                        null,
-                        "the agent does not run on Windows, and hypervisor.mounts does not name this share"));
-    }
-
-    private <T> T within(Duration time, String file, Call<T> call) throws IOException {
-        Path path = local(file);
-        Future<T> result = THREADS.submit(() -> call.on(path));
-        try {
-            return result.get(time.toMillis(), TimeUnit.MILLISECONDS);
-        } catch (ExecutionException e) {
-            throw e.getCause() instanceof IOException cause ? cause : new IOException(file, e.getCause());
-        } catch (TimeoutException e) {
-            result.cancel(true);
-            throw new FileSystemException(file, null, "the share has not answered for " + time.toSeconds() + " s");
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException(file);
+            system.metadata(path.share());
+        } catch (NoSuchFileException e) {
+            throw path.failure(Kind.UNREACHABLE, "the share cannot be reached");
+        } catch (ShareException e) {
+            // The agent may have rights only further down, and a refusal shows that the server answers.
+            if (e.kind() != Kind.DENIED) {
+                throw e;
+            }
         }
     }
 }

@@ -3,6 +3,7 @@ package io.drover.hyperv.rehearsal;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.files.ShareException;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
@@ -15,9 +16,7 @@ import io.drover.model.GuestState;
 import io.drover.model.ScratchNames;
 import io.drover.model.VmId;
 import java.io.IOException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.NoSuchFileException;
-import java.nio.file.NotDirectoryException;
 import java.util.List;
 
 /**
@@ -63,7 +62,7 @@ record ScratchClearing(
 
     /** Some hosts hide a registration without its files, or refuse to remove it. */
     private void restore(String folder, int depth) throws IOException {
-        for (String name : namesIn(folder)) {
+        for (String name : files.listIfAny(folder)) {
             String path = folder + "\\" + name;
             if (name.endsWith(RETIRED)) {
                 restore(path);
@@ -73,19 +72,15 @@ record ScratchClearing(
         }
     }
 
-    private List<String> namesIn(String path) throws IOException {
-        try {
-            return files.listIfAny(path);
-        } catch (NotDirectoryException e) {
-            return List.of();
-        }
-    }
-
     private void restore(String retired) throws IOException {
         try {
             files.rename(retired, retired.substring(0, retired.length() - RETIRED.length()));
-        } catch (NoSuchFileException | FileAlreadyExistsException | ShareFiles.InUse e) {
+        } catch (NoSuchFileException | ShareFiles.InUse e) {
             // The other host has been quicker, or still has the VM and so needs no help.
+        } catch (ShareException e) {
+            if (e.kind() != ShareException.Kind.EXISTS) {
+                throw e;
+            }
         }
     }
 
