@@ -14,12 +14,16 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Limits how many VMs assigned to this host start at once, most important first. Waiting VMs are not yet claimed, so
  * they can be reassigned to another host without any proof. A VM that starts again where it is, after a crash or a
  * boot, waits for its dependencies here.
+ *
+ * <p>There is one exception. While a slot's VM is being imported and started, the failed-over VM that is next in line is
+ * claimed and has its files prepared. That is work for the file server, and the slots protect the hypervisor.
  */
 final class StartQueue {
     private static final Comparator<TrackedVm> ORDER =
@@ -34,6 +38,9 @@ final class StartQueue {
     private final Map<TrackedVm, Instant> starting = new LinkedHashMap<>();
 
     private final Set<TrackedVm> waiting = new HashSet<>();
+
+    /** The waiting VMs that are next in line, and since when. At most one for each slot. */
+    private final Map<TrackedVm, Instant> next = new LinkedHashMap<>();
 
     /** The VMs that the free slots are kept for; null while none are kept. */
     private @Nullable Unread unread;
@@ -53,6 +60,11 @@ final class StartQueue {
         return has;
     }
 
+    /** Returns whether a VM is next in line. It may be claimed and prepared, but not started. */
+    boolean isNext(TrackedVm vm) {
+        return next.containsKey(vm);
+    }
+
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {
         return spec.startAfter().isEmpty() || core.settings.featureLevel() < FeatureLevel.START_ORDER || vm.gate.pass();
@@ -68,18 +80,51 @@ final class StartQueue {
         if (waiting.isEmpty()) {
             return;
         }
-        starting.entrySet().removeIf(slot -> isOver(slot.getKey(), slot.getValue()));
+        starting.entrySet().removeIf(slot -> hasTimedOut(slot.getValue()) || isOver(slot.getKey(), slot.getValue()));
+        next.entrySet().stream()
+                .filter(place -> isOver(place.getKey(), place.getValue()))
+                .map(Map.Entry::getKey)
+                .toList()
+                .forEach(this::leaveQueue);
         int free = core.settings.failover().startsPerNode() - starting.size();
         unread = free > 0 ? stillUnread() : null;
-        if (free <= 0 || unread != null) {
+        if (unread != null) {
             return;
         }
-        waiting.removeIf(vm -> !isAssignedHere(vm));
-        for (TrackedVm vm : waiting.stream().sorted(ORDER).limit(free).toList()) {
-            waiting.remove(vm);
+        for (TrackedVm vm : firstWaiting(free, any -> true)) {
+            leaveQueue(vm);
             starting.put(vm, core.now);
+        }
+        // The slots' own files come first.
+        long prepared =
+                starting.keySet().stream().filter(StartQueue::isInStartCall).count();
+        for (TrackedVm vm : firstWaiting(prepared - next.size(), each -> !isNext(each))) {
+            next.put(vm, core.now);
             core.changed(vm);
         }
+    }
+
+    private List<TrackedVm> firstWaiting(long count, Predicate<TrackedVm> filter) {
+        if (count <= 0) {
+            return List.of();
+        }
+        waiting.removeIf(vm -> !isAssignedHere(vm) && !isNext(vm));
+        return waiting.stream().filter(filter).sorted(ORDER).limit(count).toList();
+    }
+
+    private void leaveQueue(TrackedVm vm) {
+        waiting.remove(vm);
+        next.remove(vm);
+        core.changed(vm);
+    }
+
+    private static boolean isInStartCall(TrackedVm vm) {
+        PendingCall pending = vm.pending.call();
+        return pending != null && pending.call().kind() == GuestCall.Kind.START;
+    }
+
+    private boolean hasTimedOut(Instant since) {
+        return !core.now.isBefore(since.plus(FailoverPolicy.START_TIMEOUT));
     }
 
     /** VMs that are given together are read by name, so the first answers must not take all slots. */
@@ -99,10 +144,7 @@ final class StartQueue {
 
     private boolean isOver(TrackedVm vm, Instant since) {
         SeenVm seen = vm.record();
-        if (seen == null
-                || !core.now.isBefore(since.plus(FailoverPolicy.START_TIMEOUT))
-                || vm.is(GuestState.RUNNING)
-                || vm.startWait.isWaiting()) {
+        if (seen == null || vm.is(GuestState.RUNNING) || vm.startWait.isWaiting()) {
             return true;
         }
         VmRecord record = seen.record();

@@ -39,11 +39,19 @@ final class Takeovers {
                     record.withSpec(record.spec().withDefinition(copy.target())),
                     "has its definition copied to " + copy.target());
         }
-        boolean isFailedOver = record.lastFailover()
+        boolean awaitsHandOver = !isFailedOver(record) && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
+        return GuestCall.takeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver));
+    }
+
+    /** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
+    boolean isNeededAfterFailover(TrackedVm vm, VmRecord record) {
+        return vm.guest() == null && isCopied(record.spec().definition()) && isFailedOver(record);
+    }
+
+    private static boolean isFailedOver(VmRecord record) {
+        return record.lastFailover()
                 .filter(failover -> failover.generation() + 1 >= record.generation())
                 .isPresent();
-        boolean awaitsHandOver = !isFailedOver && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
-        return GuestCall.takeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver));
     }
 
     private boolean isCopied(String definition) {

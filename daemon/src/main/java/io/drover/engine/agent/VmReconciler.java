@@ -111,16 +111,25 @@ final class VmReconciler {
             vm.evaluateBy(offIsSureFrom);
             return;
         }
-        duty.filter(due -> !isStartOfAssigned(vm, seen, due) || starts.hasSlot(vm))
+        duty.filter(due -> !isStartOfAssigned(vm, seen, due) || mayClaim(vm, seen.record()))
                 .filter(due ->
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
                 .map(due -> isStart(due) ? takeovers.before(due, vm, seen.record()) : due)
+                .filter(due -> !isStart(due) || !starts.isNext(vm))
                 .ifPresent(due -> {
                     if (isStart(due)) {
                         vm.warmUp.starts();
                     }
                     dispatch.perform(vm, seen, due);
                 });
+    }
+
+    /** A VM with dependencies is not claimed early, because those could go down while it waits for a slot. */
+    private boolean mayClaim(TrackedVm vm, VmRecord record) {
+        return starts.hasSlot(vm)
+                || (starts.isNext(vm)
+                        && record.spec().startAfter().isEmpty()
+                        && takeovers.isNeededAfterFailover(vm, record));
     }
 
     private static boolean isStart(Duty duty) {
