@@ -25,6 +25,7 @@
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <!-- A fixed time stamp in every archive: two builds of one commit give the same bytes. -->
     <project.build.outputTimestamp>2026-11-23T00:00:00Z</project.build.outputTimestamp>
+    <bouncycastle.version>1.87</bouncycastle.version>
     <grpc.version>1.86.0</grpc.version>
     <protobuf.version>4.37.1</protobuf.version>
     <!-- Never lower: 3.9.3, which Curator 5.9.0 brings along, loses committed data (ZOOKEEPER-4925). -->
@@ -111,6 +112,27 @@
         </exclusions>
       </dependency>
 
+      <dependency>
+        <!-- dcerpc asks for older versions of these four. -->
+        <groupId>com.hierynomus</groupId>
+        <artifactId>smbj</artifactId>
+        <version>0.15.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-jdk18on</artifactId>
+        <version>${bouncycastle.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>commons-io</groupId>
+        <artifactId>commons-io</artifactId>
+        <version>2.22.0</version>
+      </dependency>
+      <dependency>
+        <groupId>org.apache.commons</groupId>
+        <artifactId>commons-lang3</artifactId>
+        <version>3.20.0</version>
+      </dependency>
       <dependency>
         <groupId>com.google.code.gson</groupId>
         <artifactId>gson</artifactId>

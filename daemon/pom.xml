@@ -79,7 +79,7 @@
       <!-- Issues certificates, which the JDK cannot do. TLS itself does not use it. -->
       <groupId>org.bouncycastle</groupId>
       <artifactId>bcpkix-jdk18on</artifactId>
-      <version>1.87</version>
+      <version>${bouncycastle.version}</version>
     </dependency>
     <dependency>
       <!-- The page's templates. PageFiles names the version too. -->
@@ -136,6 +136,16 @@
       <groupId>net.java.dev.jna</groupId>
       <artifactId>jna-platform</artifactId>
       <version>5.19.1</version>
+    </dependency>
+    <dependency>
+      <!-- These two close handles on a file server where the agent does not run on Windows. -->
+      <groupId>com.hierynomus</groupId>
+      <artifactId>smbj</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.rapid7.client</groupId>
+      <artifactId>dcerpc</artifactId>
+      <version>0.12.13</version>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>

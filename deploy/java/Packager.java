@@ -58,6 +58,9 @@ public final class Packager {
     private static final Map<String, List<String>> OMITTED_LICENSES = Map.of(
             "drover|grpc|gson|jna|metrics|netty|perfmark|picocli|prometheus|proto-google|snakeyaml", List.of("LICENSE"),
             "grpc-netty|netty", List.of("deploy/licenses/netty.txt", "deploy/licenses/netty-parts.txt"),
+            "asn-one|smbj", List.of("LICENSE"),
+            "dcerpc", List.of("deploy/licenses/dcerpc.txt"),
+            "mbassador", List.of("deploy/licenses/mbassador.txt"),
             "logback", List.of("deploy/licenses/logback.txt"),
             "protobuf", List.of("deploy/licenses/protobuf.txt"),
             "snappy-java", List.of("LICENSE", "deploy/licenses/snappy-java.txt"),

@@ -27,6 +27,7 @@ final class HypervReader {
             "switches",
             "fileServers",
             "mounts",
+            "smbServers",
             "liveMigration");
 
     private static final int HTTPS_PORT = WinRmAddress.HTTPS_PORT;
@@ -54,7 +55,8 @@ final class HypervReader {
                 switches(),
                 fileServers(authentication),
                 section.section("liveMigration").map(LiveMigrationReader::read),
-                mounts());
+                mounts(),
+                smbServers());
     }
 
     /** Plain HTTP is unprotected, so it is only for tests on the same machine. */
@@ -104,6 +106,23 @@ final class HypervReader {
                 } catch (IllegalArgumentException e) {
                     names.reject(name, String.valueOf(e.getMessage()), WinRmAddress.EXPECTED);
                 }
+            }
+        });
+        return servers;
+    }
+
+    private Map<String, HypervisorConfig.Hyperv.SmbServer> smbServers() {
+        Map<String, HypervisorConfig.Hyperv.SmbServer> servers = new LinkedHashMap<>();
+        section.section("smbServers").ifPresent(names -> {
+            for (String name : names.keys()) {
+                Section server = names.requiredSection(name);
+                servers.put(
+                        name.toLowerCase(Locale.ROOT),
+                        new HypervisorConfig.Hyperv.SmbServer(
+                                server.required("address", ValueKind.HOST_PORT),
+                                server.required("user", ValueKind.TEXT),
+                                server.required("passwordFile", ValueKind.path(folder))));
+                server.finish();
             }
         });
         return servers;

@@ -42,6 +42,7 @@ public sealed interface HypervisorConfig {
      *     names in paths, in lower case
      * @param liveMigration the host's desired migration settings; empty if unspecified
      * @param mounts where an agent that does not run on Windows finds the shares, by the beginnings of their paths
+     * @param smbServers how such an agent logs on to file servers to close handles, by their names in paths, in lower case
      */
     record Hyperv(
             URI address,
@@ -52,7 +53,8 @@ public sealed interface HypervisorConfig {
             Map<String, String> switches,
             Map<String, URI> fileServers,
             Optional<WantedSettings> liveMigration,
-            Map<String, Path> mounts)
+            Map<String, Path> mounts,
+            Map<String, SmbServer> smbServers)
             implements HypervisorConfig {
         /** Creates the configuration of an agent that sees the shares as its host does. */
         public Hyperv(
@@ -73,11 +75,13 @@ public sealed interface HypervisorConfig {
                     switches,
                     fileServers,
                     liveMigration,
+                    Map.of(),
                     Map.of());
         }
 
         public Hyperv {
             mounts = Map.copyOf(mounts);
+            smbServers = Map.copyOf(smbServers);
             folders = List.copyOf(folders);
             switches = Map.copyOf(switches);
             fileServers = Map.copyOf(fileServers);
@@ -94,8 +98,17 @@ public sealed interface HypervisorConfig {
                     switches,
                     fileServers,
                     liveMigration,
-                    mounts);
+                    mounts,
+                    smbServers);
         }
+
+        /**
+         * An account on a file server.
+         *
+         * @param user a name, or {@code DOMAIN\name}
+         * @param passwordFile read for each connection
+         */
+        public record SmbServer(HostPort address, String user, Path passwordFile) {}
 
         /** The credentials used to call the host. */
         public sealed interface Login {

@@ -1,5 +1,6 @@
 package io.drover.hyperv;
 
+import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.calls.HostCalls;
@@ -125,7 +126,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 config.switches(),
                 config.migrationHost(),
                 config.liveMigration(),
-                new FileServers(servers),
+                new FileServers(servers, SmbFileServers.of(config)),
                 parts);
     }
 

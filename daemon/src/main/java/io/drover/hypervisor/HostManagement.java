@@ -1,5 +1,7 @@
 package io.drover.hypervisor;
 
+import io.drover.model.ClosedHandles;
+import io.drover.model.HandleAccess;
 import io.drover.model.RoleRemoval;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
@@ -8,6 +10,7 @@ import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsOrder;
 import io.drover.model.WindowsRole;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 
 /**
  * What a host that keeps the definitions of its VMs offers beyond running them. Same rules as {@link Hypervisor}.
@@ -28,9 +31,16 @@ public interface HostManagement {
      * Has the file servers close the VM's files that its {@linkplain VmTraits#host last host} holds open. Call only
      * while that host is proved to run nothing.
      *
-     * @return how many were closed; 0 also if the administrator has not allowed it
+     * @param overSmb whether to include the servers that have no WinRM address in the agent's configuration
+     * @param isPermitted asked before each handle is closed, on any thread
      */
-    int closeHandles(VmSpec vm);
+    ClosedHandles closeHandles(VmSpec vm, boolean overSmb, BooleanSupplier isPermitted);
+
+    /**
+     * Finds out whether {@link #closeHandles} would be allowed on the share of a UNC path. Changes nothing, and does not
+     * throw. Over SMB, it blocks for up to 5 s.
+     */
+    HandleAccess handleAccess(String path);
 
     /**
      * Copies a VM's definition into a new folder, once no host writes to its disks. If the agent cannot do that, the result

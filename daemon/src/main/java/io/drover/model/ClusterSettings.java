@@ -88,13 +88,14 @@ public record ClusterSettings(
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
     /**
-     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED} and {@link
+     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED},
+     * {@link FailoverPolicy#UNSTORED} and {@link
      * HealthPolicy#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost,
      * MaximumVirtualMachineMigrations); the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
      */
     public static final ClusterSettings UNSTORED = SETTINGS.defaults(
             LeaseTerms.UNSTORED,
-            FailoverPolicy.DEFAULTS,
+            FailoverPolicy.UNSTORED,
             List.of(),
             LeaseTerms.UNSTORED,
             FeatureLevel.FIRST,
@@ -108,6 +109,7 @@ public record ClusterSettings(
     /** The settings of a new cluster. */
     public static final ClusterSettings DEFAULTS = ClusterSettingsBuilder.builder(UNSTORED)
             .lease(LeaseTerms.DEFAULTS)
+            .failover(FailoverPolicy.DEFAULTS)
             .health(HealthPolicy.DEFAULTS)
             .build();
 

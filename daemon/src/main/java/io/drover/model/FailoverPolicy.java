@@ -3,6 +3,7 @@ package io.drover.model;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -62,6 +63,12 @@ public record FailoverPolicy(
         @Setting(label = "Length of a quarantine", byDefault = "2h", help = "how long a quarantine lasts")
         Duration quarantineDuration,
 
+        @Setting(
+                label = "Close a fenced host's files",
+                byDefault = "true",
+                help = "whether a failover closes the fenced host's handles on the VM's files over SMB")
+        boolean closeHandles,
+
         long acceptedEpoch) {
 
     /** Whether the cluster acts by itself. Unless it is armed, it fences, starts and moves only when asked. */
@@ -83,6 +90,9 @@ public record FailoverPolicy(
 
     /** The defaults. Three departures in an hour and two hours of quarantine are those of Windows Server. */
     public static final FailoverPolicy DEFAULTS = SETTINGS.defaults(Mode.ARMED, Optional.empty(), "", 0L);
+
+    /** The policy where none is stored. A cluster from before {@link #closeHandles} existed has to opt in. */
+    public static final FailoverPolicy UNSTORED = SETTINGS.with(DEFAULTS, Map.of("failover.closeHandles", false));
 
     /** Returns whether the record says armed. {@link #isArmed} also knows when a disarming has run out. */
     public boolean armed() {

@@ -3,6 +3,7 @@ package io.drover.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.Announcer;
+import io.drover.model.ClosedHandles;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -13,6 +14,7 @@ import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsMembership;
 import io.drover.model.WindowsOrder;
 import io.drover.node.port.Management;
+import io.drover.node.port.Permit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,7 +84,7 @@ class WindowsNodeTest {
         }
 
         @Override
-        public CompletionStage<Integer> closeHandles(VmSpec vm) {
+        public CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit) {
             throw new AssertionError("not asked");
         }
     }

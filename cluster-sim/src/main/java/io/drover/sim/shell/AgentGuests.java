@@ -7,6 +7,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.ClosedHandles;
 import io.drover.model.DiskAccess;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
@@ -186,8 +187,8 @@ final class AgentGuests implements Guests, GuestMoves {
         }
 
         @Override
-        public CompletionStage<Integer> closeHandles(VmSpec vm) {
-            return CompletableFuture.completedStage(0);
+        public CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit) {
+            return CompletableFuture.completedStage(ClosedHandles.NONE);
         }
 
         @Override

@@ -167,16 +167,16 @@ class OtherHandsTest extends EstateFixture {
                 .isInstanceOfSatisfying(
                         HypervisorException.class,
                         failure -> assertThat(failure.kind()).isEqualTo(kind));
-        assertThat(management(site.two).closeHandles(spec))
+        assertThat(management(site.two).closeHandles(spec, false, () -> true).count())
                 .as("no server is named")
                 .isZero();
 
         try (HypervHypervisor allowed = HypervHypervisor.of(withFileServer())) {
-            assertThat(management(allowed).closeHandles(spec))
+            assertThat(management(allowed).closeHandles(spec, false, () -> true).count())
                     .as("its definition with both states, its disk, and one that is not on record yet")
                     .isEqualTo(5);
             allowed.start(spec);
-            assertThat(management(allowed).closeHandles(spec))
+            assertThat(management(allowed).closeHandles(spec, false, () -> true).count())
                     .as("the new host's stay")
                     .isZero();
         }

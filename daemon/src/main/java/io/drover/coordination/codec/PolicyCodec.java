@@ -63,7 +63,7 @@ public final class PolicyCodec {
 
     public static FailoverPolicy fromProto(io.drover.proto.v1.FailoverPolicy message) {
         return FailoverPolicyBuilder.builder(
-                        FailoverPolicy.SETTINGS.with(FailoverPolicy.DEFAULTS, FAILOVER.read(message)))
+                        FailoverPolicy.SETTINGS.with(FailoverPolicy.UNSTORED, FAILOVER.read(message)))
                 .mode(mode(message))
                 .armedAgainAt(
                         message.hasArmedAgainAt()

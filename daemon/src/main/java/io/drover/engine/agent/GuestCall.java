@@ -74,6 +74,8 @@ public record GuestCall(
         TIDY(LEASE, "", "what its failovers have left could not be cleared away"),
         /** Has the file servers close the files that the VM's fenced host holds open. */
         CLOSE_HANDLES(LEASE, "", "could not be closed"),
+        /** The same, but only on the servers that have a WinRM address in the agent's configuration. */
+        CLOSE_HANDLES_BY_WINRM(LEASE, "", "could not be closed"),
 
         /** Resumes the guest after an interrupted migration. */
         RECOVERY_RESUME(LEASE, "", "could not be resumed"),
@@ -164,9 +166,13 @@ public record GuestCall(
         };
     }
 
-    /** Returns whether the core expects no answer, and lets other calls for the VM proceed meanwhile. */
+    /** Returns whether the core lets other calls for the VM proceed meanwhile. */
     public boolean isBackground() {
-        return kind == Kind.SEPARATE || kind == Kind.TIDY || kind == Kind.CLOSE_HANDLES;
+        return kind == Kind.SEPARATE || kind == Kind.TIDY || closesHandles();
+    }
+
+    public boolean closesHandles() {
+        return kind == Kind.CLOSE_HANDLES || kind == Kind.CLOSE_HANDLES_BY_WINRM;
     }
 
     public boolean isSave() {

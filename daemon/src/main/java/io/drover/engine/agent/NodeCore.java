@@ -63,7 +63,7 @@ public final class NodeCore {
     private final SelfFencing selfFencing;
     private final StartQueue starts;
     private final Surveys surveys;
-    private final StartObstacles obstacles;
+    private final HandleClosing closing;
     private final Takeovers takeovers;
     private final AilingGuests ailing;
     private Instant wakeAt = Instant.MAX;
@@ -93,7 +93,8 @@ public final class NodeCore {
         reads = new RecordReads(core, clustered, new UnrecordedRestarts(core, actions));
         polls = new GuestPolls(core, clustered, reads);
         Recoveries recoveries = new Recoveries(core, actions);
-        obstacles = new StartObstacles(core, actions);
+        closing = new HandleClosing(core, actions);
+        StartObstacles obstacles = new StartObstacles(core, closing);
         takeovers = new Takeovers(core, actions);
         results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, takeovers);
         selfFencing = new SelfFencing(core, clustered, actions);
@@ -103,7 +104,7 @@ public final class NodeCore {
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries);
         RemovedGuests removed = new RemovedGuests(core, clustered, selfFencing, reads, actions);
         reconciler = new VmReconciler(
-                core, clustered, dispatch, results, selfFencing, removed, takeovers, starts, surveys, ailing);
+                core, clustered, dispatch, results, selfFencing, removed, closing, takeovers, starts, surveys, ailing);
     }
 
     /**
@@ -202,7 +203,9 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.Named named) {
             polls.named(named.identifiers());
         } else if (event instanceof NodeEvent.Orphaned orphaned) {
-            orphaned.vms().forEach(vm -> known(vm).ifPresent(obstacles::closeHandles));
+            orphaned.vms().forEach(vm -> known(vm).ifPresent(closing::confirmed));
+        } else if (event instanceof NodeEvent.HandlesClosed closed) {
+            known(closed.vm()).ifPresent(vm -> closing.answered(vm, closed.id(), closed.result()));
         } else if (event instanceof NodeEvent.ToBeSeparated shared) {
             shared.vms().forEach(vm -> known(vm).ifPresent(takeovers::separate));
         } else if (event instanceof NodeEvent.Cleared cleared) {

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.Assignments;
+import io.drover.model.ClosedHandles;
 import io.drover.model.ClusterSettings;
 import io.drover.model.GuestStatus;
 import io.drover.model.LeaseState;
@@ -121,6 +122,9 @@ public sealed interface NodeEvent {
             vms = List.copyOf(vms);
         }
     }
+
+    /** A call that closes a fenced host's handles has ended. */
+    record HandlesClosed(VmId vm, long id, ClosedHandles result) implements NodeEvent {}
 
     /** The coordinator says that other hosts have registered the definitions of these VMs too. */
     record ToBeSeparated(List<VmId> vms) implements Recurring {

@@ -11,15 +11,18 @@ import java.util.Optional;
 /** Waits for what keeps a VM from starting and is not its fault: its storage, or the host. That costs no attempt. */
 final class StartObstacles {
 
-    /** A file server keeps a dead client's handles for up to five minutes after it has noticed the loss. */
+    /**
+     * How long after a failover a failed import is put down to the dead host's handles. It has other causes too, so this
+     * must end. Locked files are awaited without a limit, because some servers keep handles for hours.
+     */
     private static final Duration HANDLES_KEPT = Duration.ofMinutes(8);
 
     private final CoreState core;
-    private final Actions actions;
+    private final HandleClosing closing;
 
-    StartObstacles(CoreState core, Actions actions) {
+    StartObstacles(CoreState core, HandleClosing closing) {
         this.core = core;
-        this.actions = actions;
+        this.closing = closing;
     }
 
     /** Returns whether a start has failed for a cause outside the VM. If so, the VM waits and is then started again. */
@@ -43,9 +46,9 @@ final class StartObstacles {
     }
 
     private Optional<String> awaited(TrackedVm vm, FailureKind kind) {
-        Optional<String> handles = deadHost(vm)
+        Optional<String> handles = deadHost(vm, kind)
                 .map(node ->
-                        "the file server to close the files that " + node + " had open, which can take five minutes");
+                        "the file server to close the files that " + node + " had open; " + closing.whyStillOpen(vm));
         return switch (kind) {
             case STORAGE_AWAY -> Optional.of("its storage to return");
             case STORAGE_LOCKED -> handles.or(() -> Optional.of("another host to release its storage"));
@@ -63,26 +66,18 @@ final class StartObstacles {
     boolean isInVain(TrackedVm vm, FailureKind kind) {
         boolean isLocked = kind == FailureKind.STORAGE_LOCKED || kind == FailureKind.IMPORT_FAILED;
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
-        boolean mayBeStale =
-                isRegistered && !(vm.stay().isRegisteredAnew && deadHost(vm).isPresent());
+        boolean mayBeStale = isRegistered
+                && !(vm.stay().isRegisteredAnew && deadHost(vm, kind).isPresent());
         return vm.startWait.isOverdue() && (mayBeStale || !isLocked);
     }
 
-    /** Has the files of a VM closed, if it waits for them and its former host is proved dead. */
-    void closeHandles(TrackedVm vm) {
-        SeenVm seen = vm.record();
-        boolean mayStart = seen != null && core.isPlacedHere(seen) && core.lease.mayBegin();
-        if (mayStart && vm.startWait.takeTurnToClose(core.now)) {
-            actions.call(vm, GuestCall.of(GuestCall.Kind.CLOSE_HANDLES));
-        }
-    }
-
     /** Returns the node that the VM has just been failed over from, while a file server may still keep its handles. */
-    private Optional<NodeId> deadHost(TrackedVm vm) {
+    private Optional<NodeId> deadHost(TrackedVm vm, FailureKind kind) {
+        boolean isStillLocked = kind == FailureKind.STORAGE_LOCKED && closing.isConfirmed(vm);
         return Optional.ofNullable(vm.record())
                 .flatMap(seen -> seen.record().lastFailover())
-                .filter(failover ->
-                        core.hasRegistrations && core.now.isBefore(failover.at().plus(HANDLES_KEPT)))
+                .filter(failover -> core.hasRegistrations
+                        && (isStillLocked || core.now.isBefore(failover.at().plus(HANDLES_KEPT))))
                 .map(VmFailure::node);
     }
 }

@@ -2,7 +2,6 @@ package io.drover.engine.agent;
 
 import io.drover.model.BackOff;
 import java.time.Duration;
-import java.time.Instant;
 
 /** A start that waits for one of the {@link StartObstacles}. */
 final class StartWait {
@@ -12,11 +11,8 @@ final class StartWait {
     /** About 40 s. */
     private static final int RETRIES = 8;
 
-    private static final Duration CLOSE_AGAIN = Duration.ofSeconds(10);
-
     private int tries;
     private String awaited = "";
-    private Instant closeHandlesAt = Instant.MIN;
 
     /**
      * Notes a start that has failed, and returns the pause before the next.
@@ -31,15 +27,6 @@ final class StartWait {
 
     void end() {
         tries = 0;
-    }
-
-    /** Returns whether it is time to have a dead host's files closed. If so, the next time comes after a pause. */
-    boolean takeTurnToClose(Instant now) {
-        boolean isDue = isWaiting() && !now.isBefore(closeHandlesAt);
-        if (isDue) {
-            closeHandlesAt = now.plus(CLOSE_AGAIN);
-        }
-        return isDue;
     }
 
     boolean isWaiting() {

@@ -24,6 +24,8 @@ final class Stay {
     @Nullable
     DefinitionCopy copy;
 
+    final HandleClosing.Attempts closing = new HandleClosing.Attempts();
+
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
 

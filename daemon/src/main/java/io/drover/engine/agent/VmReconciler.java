@@ -22,6 +22,7 @@ final class VmReconciler {
     private final ActionResults results;
     private final SelfFencing selfFencing;
     private final RemovedGuests removed;
+    private final HandleClosing closing;
     private final Takeovers takeovers;
     private final Retirements retirements;
     private final StartQueue starts;
@@ -37,6 +38,7 @@ final class VmReconciler {
             ActionResults results,
             SelfFencing selfFencing,
             RemovedGuests removed,
+            HandleClosing closing,
             Takeovers takeovers,
             StartQueue starts,
             Surveys surveys,
@@ -47,6 +49,7 @@ final class VmReconciler {
         this.results = results;
         this.selfFencing = selfFencing;
         this.removed = removed;
+        this.closing = closing;
         this.takeovers = takeovers;
         this.retirements = new Retirements(core);
         this.starts = starts;
@@ -70,6 +73,7 @@ final class VmReconciler {
 
     private void evaluate(TrackedVm vm) {
         vm.beginEvaluation();
+        closing.review(vm);
         if (vm.record() != null) {
             clustered.follow(vm);
         }
@@ -114,6 +118,7 @@ final class VmReconciler {
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || mayClaim(vm, seen.record()))
                 .filter(due ->
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
+                .filter(due -> !isStart(due) || closing.mayOpen(vm, seen.record()))
                 .map(due -> isStart(due) ? takeovers.before(due, vm, seen.record()) : due)
                 .filter(due -> !isStart(due) || !starts.isNext(vm))
                 .ifPresent(due -> {

@@ -19,7 +19,7 @@ import java.util.TreeSet;
  *     confirm this in its next report
  * @param shares the shares that VMs use, each with a few of its disks; the node reports how it reaches them
  * @param disks disks of VMs that may be cut off from them; the node reports how it reaches each
- * @param orphans the node's VMs that wait for their files, and whose former host is still proved dead
+ * @param orphans the node's VMs that have yet to start, and whose former host is still proved dead
  * @param separations the node's VMs whose definition another host has registered too
  * @param windows what its Windows failover cluster is to do
  * @param cleared the node's VMs that have waited for their dependencies, and may start now

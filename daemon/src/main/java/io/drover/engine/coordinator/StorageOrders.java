@@ -96,13 +96,18 @@ public final class StorageOrders {
     }
 
     /**
-     * Returns the VMs that wait for their files on a node, and were failed over from one that is still fenced.
+     * Returns the VMs that a node has yet to start, and were failed over from one that is still fenced.
      *
-     * @param cluster asked only if a VM waits
+     * @param cluster asked only if a VM that was failed over has yet to start
      */
-    public static List<VmId> orphans(Supplier<ClusterView> cluster, NodeReport report) {
-        List<VmId> waiting = report.guestsThat(
-                guest -> !guest.isInMemory() && guest.awaited().isWaiting());
+    public static List<VmId> orphans(Supplier<ClusterView> cluster, VmIndex vms, NodeReport report) {
+        Set<VmId> started = new HashSet<>(report.guestsThat(guest -> guest.isInMemory()));
+        List<VmId> waiting = vms.on(report.node()).stream()
+                .filter(vm -> vm.lastFailover().isPresent()
+                        && !vm.spec().traits().host().isEmpty())
+                .map(VmRecord::id)
+                .filter(vm -> !started.contains(vm))
+                .toList();
         if (waiting.isEmpty()) {
             return waiting;
         }

@@ -12,7 +12,9 @@ import io.drover.hyperv.takeover.ServiceRestart;
 import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
+import io.drover.model.ClosedHandles;
 import io.drover.model.DiskSpec;
+import io.drover.model.HandleAccess;
 import io.drover.model.HostedVm;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
@@ -23,6 +25,7 @@ import io.drover.model.WindowsOrder;
 import io.drover.model.WindowsRole;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -109,9 +112,14 @@ public final class HypervManagement implements HostManagement {
     }
 
     @Override
-    public int closeHandles(VmSpec vm) {
-        boolean isOfAnother = vm.traits().isKnown() && !vm.traits().host().equalsIgnoreCase(HostOffers.computer(calls));
-        return isOfAnother ? fileServers.close(vm) : 0;
+    public ClosedHandles closeHandles(VmSpec vm, boolean overSmb, BooleanSupplier isPermitted) {
+        boolean isOfAnother = vm.traits().isKnown() && !vm.traits().host().equalsIgnoreCase(surveyor.computer());
+        return isOfAnother ? fileServers.close(vm, overSmb, isPermitted) : ClosedHandles.NONE;
+    }
+
+    @Override
+    public HandleAccess handleAccess(String path) {
+        return fileServers.access(path);
     }
 
     @Override

@@ -1,6 +1,8 @@
 package io.drover.hyperv.management;
 
 import io.drover.hyperv.files.DiskNames;
+import io.drover.hyperv.smb.ComputerAccounts;
+import io.drover.hyperv.smb.UncPath;
 import io.drover.model.Care;
 import io.drover.model.DiskSpec;
 import io.drover.model.Tie;
@@ -8,8 +10,8 @@ import io.drover.model.VmSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -17,7 +19,7 @@ import java.util.stream.Stream;
  * still run guests that no lease covers, so its other handles may be in use. Pure.
  */
 final class OrphanedFiles {
-    private static final Pattern UNC = Pattern.compile("\\\\\\\\([^\\\\]+)\\\\([^\\\\]+)\\\\(.+)");
+
     /**
      * A share of a file server.
      *
@@ -52,20 +54,28 @@ final class OrphanedFiles {
     /** Returns the servers that have files of the VM, by their names in paths, in lower case. */
     List<String> servers() {
         return files().stream()
-                .map(file -> UNC.matcher(lower(file)))
-                .filter(Matcher::matches)
-                .map(path -> path.group(1))
+                .flatMap(file -> UncPath.of(file).stream())
+                .map(UncPath::server)
                 .distinct()
                 .toList();
+    }
+
+    /** Returns the shares of one of the {@link #servers} that have files of the VM. */
+    Set<String> sharesOn(String server) {
+        return files().stream()
+                .flatMap(file -> UncPath.of(file).stream())
+                .filter(path -> path.server().equals(server))
+                .map(UncPath::share)
+                .collect(Collectors.toSet());
     }
 
     /** Judges one handle of a server that has these shares. */
     Optional<Orphan> orphan(String server, List<Share> shares, Handle handle) {
         // Hyper-V opens files under its host's computer account.
-        if (!lower(handle.user).endsWith(lower("\\" + vm.traits().host() + "$"))) {
+        if (!ComputerAccounts.matches(handle.user, vm.traits().host())) {
             return Optional.empty();
         }
-        String open = lower(handle.path);
+        String open = UncPath.normalize(handle.path);
         return files().stream()
                 .filter(file -> onServer(file, server, shares)
                         .filter(own -> file.equals(vm.definition())
@@ -78,21 +88,19 @@ final class OrphanedFiles {
 
     /** Returns a file's path as its server sees it; empty if the server does not have exactly one such share. */
     private static Optional<String> onServer(String file, String server, List<Share> shares) {
-        Matcher path = UNC.matcher(lower(file));
-        if (!path.matches() || !path.group(1).equals(server)) {
+        UncPath path = UncPath.of(file).orElse(null);
+        if (path == null || !path.server().equals(server)) {
             return Optional.empty();
         }
         List<Share> named = shares.stream()
-                .filter(share -> share.name.equalsIgnoreCase(path.group(2)))
+                .filter(share -> share.name.equalsIgnoreCase(path.share()))
                 .toList();
         List<Share> meant = named.size() == 1
                 ? named
                 : named.stream()
                         .filter(share -> (server + ".").startsWith(lower(share.scope) + "."))
                         .toList();
-        return meant.size() == 1
-                ? Optional.of(lower(meant.get(0).folder).replaceFirst("\\\\$", "") + "\\" + path.group(3))
-                : Optional.empty();
+        return meant.size() == 1 ? Optional.of(path.onServer(meant.get(0).folder)) : Optional.empty();
     }
 
     /** The files with a VM's state lie beside its definition, and are named like it, by its GUID. */

@@ -13,6 +13,7 @@ import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.Assignments;
+import io.drover.model.ClosedHandles;
 import io.drover.model.ClusterSettings;
 import io.drover.model.EventKind;
 import io.drover.model.GuestControl;
@@ -58,8 +59,8 @@ final class ActionRunner {
     private final Irreversible irreversible;
     private final Predicate<VmId> isOnShare;
     private final Consumer<NodeEvent> back;
-    /** Stops in progress, by ID. */
-    private final Map<Long, Stop> stops = new HashMap<>();
+    /** The calls in progress that can be cancelled, by ID. */
+    private final Map<Long, Cancellable> cancellable = new HashMap<>();
 
     private int calls;
 
@@ -83,8 +84,8 @@ final class ActionRunner {
         this.back = back;
     }
 
-    /** Permits a stop until it is cancelled. The hypervisor call checks it from another thread. */
-    private static final class Stop implements Permit {
+    /** Permits a call until it is cancelled. The hypervisor call checks it from another thread. */
+    private static final class Cancellable implements Permit {
         private volatile boolean isCalledOff;
 
         void callOff() {
@@ -120,7 +121,7 @@ final class ActionRunner {
         } else if (decision instanceof NodeDecision.Call call) {
             call(call);
         } else if (decision instanceof NodeDecision.CallOff off) {
-            Optional.ofNullable(stops.get(off.id())).ifPresent(Stop::callOff);
+            Optional.ofNullable(cancellable.get(off.id())).ifPresent(Cancellable::callOff);
         } else {
             throw new AssertionError("unhandled decision: " + decision);
         }
@@ -201,6 +202,17 @@ final class ActionRunner {
     }
 
     private void call(NodeDecision.Call decision) {
+        if (decision.call().closesHandles()) {
+            loop.when(invoke(decision), (result, failure) -> {
+                cancellable.remove(decision.id());
+                ClosedHandles closed = failure == null
+                        ? (ClosedHandles) result
+                        : ClosedHandles.refused(
+                                String.valueOf(Failures.cause(failure).getMessage()));
+                back.accept(new NodeEvent.HandlesClosed(decision.vm(), decision.id(), closed));
+            });
+            return;
+        }
         if (decision.call().isBackground()) {
             loop.when(invoke(decision), (result, failure) -> {
                 if (failure != null) {
@@ -216,7 +228,7 @@ final class ActionRunner {
         calls++;
         loop.when(call, (result, failure) -> {
             calls--;
-            stops.remove(id);
+            cancellable.remove(id);
             if (failure != null) {
                 back.accept(failed(vm, id, failure));
             } else if (result instanceof Takeover.Result copy) {
@@ -239,8 +251,8 @@ final class ActionRunner {
             case PAUSE_FOR_LEASE -> guests.control(vm, GuestControl.PAUSE, permit);
             case SAVE, SAVE_FOR_LEASE -> guests.control(vm, GuestControl.SAVE, permit);
             case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET -> {
-                Stop wanted = new Stop();
-                stops.put(decision.id(), wanted);
+                Cancellable wanted = new Cancellable();
+                cancellable.put(decision.id(), wanted);
                 yield irreversible.stop(
                         guests, self, vm, call.grace(), wanted, call.grounds().orElseThrow());
             }
@@ -252,10 +264,15 @@ final class ActionRunner {
             case RETIRE -> irreversible.retire(management(), decision.spec(), permit);
             case SEPARATE -> management().separate(decision.spec(), decision.generation());
             case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
-            case CLOSE_HANDLES ->
-                guests.management()
-                        .map(host -> irreversible.closeHandles(host, decision.spec()))
-                        .orElseGet(() -> CompletableFuture.completedStage(null));
+            case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM -> {
+                Cancellable wanted = new Cancellable();
+                cancellable.put(decision.id(), wanted);
+                boolean overSmb = call.kind() == GuestCall.Kind.CLOSE_HANDLES;
+                yield guests.management()
+                        .map(host -> irreversible.closeHandles(
+                                host, decision.spec(), overSmb, () -> permit.holds() && wanted.holds()))
+                        .orElseGet(() -> CompletableFuture.completedStage(ClosedHandles.NONE));
+            }
         };
     }
 
@@ -279,10 +296,7 @@ final class ActionRunner {
         if (cause instanceof Permit.GoneException) {
             return;
         }
-        String subject = decision.call().kind() == GuestCall.Kind.CLOSE_HANDLES
-                ? "the files that " + decision.spec().traits().host() + " had open "
-                : "";
-        String text = subject + decision.call().failure() + ": " + cause.getMessage();
+        String text = decision.call().failure() + ": " + cause.getMessage();
         log.tell(Reason.of(Severity.WARNING, EventKind.VM, decision.vm(), text));
     }
 

@@ -4,6 +4,7 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.DiskFile;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.ScratchRemovals;
+import io.drover.model.ClosedHandles;
 import io.drover.model.EventKind;
 import io.drover.model.Grounds;
 import io.drover.model.NodeId;
@@ -89,12 +90,14 @@ public final class Irreversible implements ScratchRemovals {
     }
 
     /** See {@link Management#closeHandles}. This is asked again and again, so only what it has closed is told. */
-    public CompletionStage<Void> closeHandles(Management host, VmSpec vm) {
-        return host.closeHandles(vm).thenAccept(count -> {
-            if (count > 0) {
-                String text = count + " of the files that " + vm.traits().host() + " had open are closed";
+    public CompletionStage<ClosedHandles> closeHandles(Management host, VmSpec vm, boolean overSmb, Permit permit) {
+        return host.closeHandles(vm, overSmb, permit).thenApply(closed -> {
+            if (closed.count() > 0) {
+                String text =
+                        closed.count() + " of the files that " + vm.traits().host() + " had open are closed";
                 tell(Severity.WARNING, EventKind.VM, vm.id(), text, Grounds.HOLDER_FENCED);
             }
+            return closed;
         });
     }
 

@@ -1,6 +1,7 @@
 package io.drover.node.port;
 
 import io.drover.hypervisor.Announcer;
+import io.drover.model.ClosedHandles;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.VmSpec;
@@ -13,8 +14,8 @@ import java.util.concurrent.CompletionStage;
 public interface Management {
     CompletionStage<Survey> survey();
 
-    /** Completes with the number of files that were closed. */
-    CompletionStage<Integer> closeHandles(VmSpec vm);
+    /** The permit is checked before each handle is closed. */
+    CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit);
 
     /** If the disks are locked, this also asks for them, as {@link Guests#start} does. */
     CompletionStage<Takeover.Result> takeOver(Takeover request);

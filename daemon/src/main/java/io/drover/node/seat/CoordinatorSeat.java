@@ -279,7 +279,7 @@ public final class CoordinatorSeat implements Election.Listener {
                 isWitness(node)
                         ? List.of()
                         : suspects.heard(report, mirror.records().vms(), instant()),
-                StorageOrders.orphans(view, report),
+                StorageOrders.orphans(view, mirror.records().vms(), report),
                 separations.due(node),
                 report.windows().flatMap(unused -> WindowsDrains.order(view.get(), node)),
                 StartOrder.cleared(view, report),

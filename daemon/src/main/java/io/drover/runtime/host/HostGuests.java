@@ -1,5 +1,6 @@
 package io.drover.runtime.host;
 
+import io.drover.model.ClosedHandles;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.DiskRequests;
 import io.drover.hypervisor.FileMoveChecks;
@@ -244,8 +245,8 @@ public final class HostGuests implements Guests, GuestMoves {
         }
 
         @Override
-        public CompletionStage<Integer> closeHandles(VmSpec vm) {
-            return workers.call(() -> host.closeHandles(vm));
+        public CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit) {
+            return checks.call(() -> host.closeHandles(vm, overSmb, permit::holds));
         }
 
         @Override

@@ -40,6 +40,7 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Map.entry("org.apache.zookeeper", Level.WARN),
             Map.entry("org.apache.curator", Level.WARN),
             Map.entry("io.netty", Level.WARN),
+            Map.entry("com.hierynomus", Level.WARN),
             Map.entry("io.grpc", Level.WARN),
             Map.entry("io.grpc.netty.shaded", Level.WARN),
             // These log several stack traces per connection attempt, every second while the service is down. The agent

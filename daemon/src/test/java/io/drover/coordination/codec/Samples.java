@@ -248,6 +248,7 @@ final class Samples {
                                 5,
                                 Duration.ofHours(3),
                                 Duration.ofHours(4),
+                                true,
                                 0)
                         .accepting(9))
                 .rules(List.of(new AffinityRule(

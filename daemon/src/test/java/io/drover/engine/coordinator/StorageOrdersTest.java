@@ -5,17 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.Care;
 import io.drover.model.DiskSpec;
 import io.drover.model.FeatureLevel;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
-import io.drover.model.GuestWait;
 import io.drover.model.HostAbilities;
+import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
 import java.util.List;
-import java.util.Optional;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -39,22 +35,12 @@ class StorageOrdersTest {
     }
 
     private List<VmId> orphans() {
-        GuestReport waiting = new GuestReport(
-                DB,
-                GuestState.OFF,
-                0,
-                "",
-                Optional.empty(),
-                true,
-                true,
-                GuestWait.onHost("its files"),
-                false,
-                Vitals.UNKNOWN,
-                "");
-        NodeReport report = NodeReportBuilder.builder(cluster.host("hv2").report())
-                .guests(List.of(waiting))
+        NodeId owner = cluster.view().vm(DB).orElseThrow().phase().node().orElseThrow();
+        NodeReport report = NodeReportBuilder.builder(
+                        cluster.host(owner.value()).report())
+                .guests(List.of())
                 .build();
-        return StorageOrders.orphans(cluster::view, report);
+        return StorageOrders.orphans(cluster::view, cluster.view().vms(), report);
     }
 
     @Test

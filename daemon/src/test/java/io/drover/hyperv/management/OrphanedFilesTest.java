@@ -13,6 +13,7 @@ import io.drover.model.VmTraits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class OrphanedFilesTest {
@@ -58,6 +59,25 @@ class OrphanedFilesTest {
             })
     void filesThatOnlyLookAlikeStayOpen(String path) {
         assertThat(isClosed(WEB, SHARES, path)).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "HV1$,true",
+        "corp\\hv1$,true",
+        "CORP+hv1$,true",
+        "hv1$@corp.example,true",
+        "hv1,false",
+        "XHV1$,false",
+        "HV10$,false",
+        "HV1$\\admin,false"
+    })
+    void sambaReportsUnixAccountsAndFolders(String user, boolean isClosed) {
+        List<Share> shares = List.of(new Share("vms", "*", "C:\\srv\\vms\\"));
+        Handle handle = new Handle(user, "C:\\srv\\vms\\\\web\\disk.vhdx");
+
+        assertThat(new OrphanedFiles(WEB).orphan("fs", shares, handle).isPresent())
+                .isEqualTo(isClosed);
     }
 
     @Test

@@ -38,8 +38,9 @@ public final class SafeMode {
         String why = "safe mode: the records are older than what " + report.node()
                 + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
                 + " missing (drover restore, or drover vm add), then arm the cluster";
+        ClusterSettings next = view.vms().isEmpty() ? withDefaults(settings) : settings;
         round.put(
-                (view.vms().isEmpty() ? withDefaults(settings) : settings).withFailover(policy.inSafeMode(why)),
+                next.withFailover(next.failover().inSafeMode(why)),
                 Reason.of(Severity.ERROR, EventKind.SAFE_MODE, Reason.CLUSTER, "is disarmed: " + why));
         return true;
     }
@@ -47,6 +48,9 @@ public final class SafeMode {
     /** A restore replaces only values that are the default, so settings that were lost begin from that. */
     private static ClusterSettings withDefaults(ClusterSettings found) {
         ClusterSettings next = found.lease().equals(LeaseTerms.UNSTORED) ? found.withLease(LeaseTerms.DEFAULTS) : found;
+        if (found.failover().equals(FailoverPolicy.UNSTORED)) {
+            next = next.withFailover(FailoverPolicy.DEFAULTS);
+        }
         return found.health().equals(HealthPolicy.UNSTORED)
                 ? ClusterSettingsBuilder.builder(next)
                         .health(HealthPolicy.DEFAULTS)

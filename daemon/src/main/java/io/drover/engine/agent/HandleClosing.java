@@ -1,0 +1,178 @@
+package io.drover.engine.agent;
+
+import io.drover.model.ClosedHandles;
+import io.drover.model.EventKind;
+import io.drover.model.GuestState;
+import io.drover.model.Severity;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Has a fenced host's handles on a VM's files closed: before the VM's first start here, and again while that start waits.
+ * Opening first would be slow, because the server then waits for the dead host to give up its SMB lease.
+ *
+ * <p>Handles are closed only while the VM is placed here and not in memory, this node holds its lease, and the coordinator
+ * keeps confirming that the former host is fenced. A call is cancelled when one of these ends.
+ */
+final class HandleClosing {
+    /** The coordinator repeats its confirmation in the reply to each report, so at least once a second. */
+    private static final Duration CONFIRMED_FOR = Duration.ofSeconds(3);
+
+    /** How long a start waits for the confirmation and the file server together. */
+    private static final Duration START_DELAY = Duration.ofSeconds(2);
+
+    /** After one start has waited in vain, others do not wait for this long, or until a call succeeds. */
+    private static final Duration NO_DELAY_FOR = Duration.ofMinutes(1);
+
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    /** The state for one stay of a VM. */
+    static final class Attempts {
+        private Instant confirmedUntil = Instant.MIN;
+        private Instant nextAt = Instant.MIN;
+        private @Nullable Instant startBy;
+        private boolean isStartReleased;
+        private @Nullable ClosedHandles last;
+        private String reported = "";
+    }
+
+    private record OpenCall(long id, Attempts attempts) {}
+
+    private final CoreState core;
+    private final Actions actions;
+    private final Map<VmId, OpenCall> calls = new HashMap<>();
+    private Instant noDelayUntil = Instant.MIN;
+
+    HandleClosing(CoreState core, Actions actions) {
+        this.core = core;
+        this.actions = actions;
+    }
+
+    /** Notes the coordinator's confirmation that the VM's former host is still fenced. */
+    void confirmed(TrackedVm vm) {
+        Attempts attempts = vm.stay().closing;
+        attempts.confirmedUntil = core.in(CONFIRMED_FOR);
+        if (attempts.startBy != null || vm.startWait.isWaiting()) {
+            closeIfDue(vm);
+        }
+    }
+
+    /** Returns whether a start may open the VM's files now. If not, the VM is evaluated again when it may. */
+    boolean mayOpen(TrackedVm vm, VmRecord record) {
+        Attempts attempts = vm.stay().closing;
+        if (attempts.isStartReleased || !closesFirst(record)) {
+            return true;
+        }
+        if (attempts.startBy == null) {
+            attempts.startBy = core.in(START_DELAY);
+        }
+        closeIfDue(vm);
+        if (!core.now.isBefore(noDelayUntil)) {
+            if (core.now.isBefore(attempts.startBy)) {
+                vm.evaluateBy(attempts.startBy);
+                return false;
+            }
+            noDelayUntil = core.in(NO_DELAY_FOR);
+        }
+        attempts.isStartReleased = true;
+        return true;
+    }
+
+    private boolean closesFirst(VmRecord record) {
+        return core.hasRegistrations
+                && core.settings.failover().closeHandles()
+                && !record.spec().traits().host().isEmpty()
+                && record.lastFailover()
+                        .filter(failover -> failover.generation() + 1 >= record.generation()
+                                && !failover.node().equals(core.self))
+                        .isPresent();
+    }
+
+    private void closeIfDue(TrackedVm vm) {
+        Attempts attempts = vm.stay().closing;
+        if (mayClose(vm) && !calls.containsKey(vm.id) && !core.now.isBefore(attempts.nextAt)) {
+            boolean overSmb = core.settings.failover().closeHandles();
+            actions.call(
+                    vm, GuestCall.of(overSmb ? GuestCall.Kind.CLOSE_HANDLES : GuestCall.Kind.CLOSE_HANDLES_BY_WINRM));
+            calls.put(vm.id, new OpenCall(core.lastId(), attempts));
+            vm.evaluateBy(attempts.confirmedUntil);
+        }
+    }
+
+    private boolean mayClose(TrackedVm vm) {
+        SeenVm seen = vm.record();
+        return seen != null
+                && core.isPlacedHere(seen)
+                && core.lease.mayBegin()
+                && core.lease.isFresh(vm.known.request())
+                && !vm.known.mayBeOutdatedByOwnWrite()
+                && vm.state().filter(GuestState::isInMemory).isEmpty()
+                && isConfirmed(vm);
+    }
+
+    boolean isConfirmed(TrackedVm vm) {
+        return core.now.isBefore(vm.stay().closing.confirmedUntil);
+    }
+
+    /** Cancels a call that has lost its justification. The former host may be back, and may even get the VM again. */
+    void review(TrackedVm vm) {
+        OpenCall call = calls.get(vm.id);
+        if (call == null) {
+            return;
+        }
+        if (call.attempts() == vm.stay().closing && mayClose(vm)) {
+            vm.evaluateBy(call.attempts().confirmedUntil);
+        } else {
+            calls.remove(vm.id);
+            core.decide(new NodeDecision.CallOff(call.id()));
+        }
+    }
+
+    void answered(TrackedVm vm, long id, ClosedHandles result) {
+        OpenCall call = calls.get(vm.id);
+        if (call == null || call.id() != id) {
+            return;
+        }
+        calls.remove(vm.id);
+        Attempts attempts = call.attempts();
+        attempts.last = result;
+        attempts.isStartReleased = true;
+        attempts.nextAt = core.in(RETRY);
+        if (result.obstacle().isEmpty()) {
+            noDelayUntil = Instant.MIN;
+        } else if (vm.startWait.isWaiting() && !result.obstacle().equals(attempts.reported)) {
+            attempts.reported = result.obstacle();
+            core.tell(
+                    Severity.WARNING,
+                    EventKind.VM,
+                    vm.id,
+                    "the files that its former host had open could not be closed: " + result.obstacle());
+        }
+        if (result.count() > 0 && vm.startWait.isWaiting()) {
+            vm.memory = vm.memory.withNotBefore(core.now);
+        }
+        core.changed(vm);
+    }
+
+    /** Says why this node has not freed the files of a VM that waits for them. */
+    String whyStillOpen(TrackedVm vm) {
+        ClosedHandles last = vm.stay().closing.last;
+        if (last != null && !last.obstacle().isEmpty()) {
+            return last.obstacle();
+        }
+        if (last == null && !core.settings.failover().closeHandles()) {
+            return ClosedHandles.TURNED_OFF.obstacle();
+        }
+        if (!isConfirmed(vm)) {
+            return "the coordinator has not confirmed that closing them is safe";
+        }
+        return last == null
+                ? "the server has not answered the request to close them"
+                : "the server lists no more handles that Drover may close";
+    }
+}

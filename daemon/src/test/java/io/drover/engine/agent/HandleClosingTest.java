@@ -1,0 +1,149 @@
+package io.drover.engine.agent;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.codec.PolicyCodec;
+import io.drover.model.ClosedHandles;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestState;
+import io.drover.model.LeaseState;
+import io.drover.model.VmFailure;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmTraits;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class HandleClosingTest {
+    private static final VmId VM = NodeWorld.vm(1);
+
+    private final List<NodeDecision.Call> closings = new ArrayList<>();
+    private final List<Long> cancelled = new ArrayList<>();
+
+    /** The file server answers only when a test says so. */
+    private final NodeWorld world = new NodeWorld() {
+        @Override
+        NodeEvent act(NodeDecision decision) {
+            if (decision instanceof NodeDecision.Call call && call.call().closesHandles()) {
+                closings.add(call);
+            } else if (decision instanceof NodeDecision.CallOff off) {
+                cancelled.add(off.id());
+            } else {
+                return super.act(decision);
+            }
+            return new NodeEvent.Tick();
+        }
+    };
+
+    private void begin(FailoverPolicy policy) {
+        world.hasRegistrations = true;
+        world.settings = world.settings.withFailover(policy);
+        world.started();
+        failOver(VM);
+    }
+
+    private void failOver(VmId vm) {
+        VmRecord record = world.added(vm);
+        world.change(record.withSpec(record.spec().withTraits(VmTraits.UNKNOWN.withHost("HV2")))
+                .withFailure(VmFailure.failover(world.now, NodeWorld.OTHER, record.generation()))
+                .assignedTo(NodeWorld.SELF));
+        world.settle();
+    }
+
+    private void confirm() {
+        world.give(new NodeEvent.Orphaned(List.of(VM)));
+        world.settle();
+    }
+
+    private void confirmFor(int seconds) {
+        for (int i = 0; i < seconds; i++) {
+            world.pass(Duration.ofSeconds(1));
+            confirm();
+        }
+    }
+
+    private void answer(ClosedHandles result) {
+        world.give(new NodeEvent.HandlesClosed(
+                VM, closings.get(closings.size() - 1).id(), result));
+        world.settle();
+    }
+
+    @Test
+    void handlesAreClosedAfterTheConfirmationAndBeforeTheStart() {
+        begin(FailoverPolicy.DEFAULTS);
+        assertThat(closings).isEmpty();
+
+        confirm();
+        assertThat(closings).extracting(call -> call.call().kind()).containsExactly(GuestCall.Kind.CLOSE_HANDLES);
+        assertThat(world.guest(VM)).isEmpty();
+
+        answer(new ClosedHandles(3, ""));
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+
+        confirmFor(20);
+        assertThat(closings).hasSize(1);
+    }
+
+    @Test
+    void aSilentServerDelaysOnlyTheFirstStart() {
+        begin(FailoverPolicy.DEFAULTS);
+        confirmFor(2);
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+        assertThat(cancelled).containsExactly(closings.get(0).id());
+
+        failOver(NodeWorld.vm(2));
+        assertThat(world.guest(NodeWorld.vm(2))).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void aCallIsCancelledWhenTheFormerHostIsNoLongerConfirmedAsFenced() {
+        world.locked.add(VM);
+        begin(FailoverPolicy.DEFAULTS);
+        confirmFor(5);
+        assertThat(cancelled).isEmpty();
+
+        world.pass(Duration.ofSeconds(3));
+        assertThat(cancelled).containsExactly(closings.get(0).id());
+    }
+
+    @Test
+    void nothingIsClosedWithoutTheLease() {
+        begin(FailoverPolicy.DEFAULTS);
+        world.become(LeaseState.ENDING);
+        confirm();
+
+        assertThat(closings).isEmpty();
+    }
+
+    @Test
+    void aRefusalIsShownAndRetriedAndASuccessEndsTheWaitAtOnce() {
+        world.locked.add(VM);
+        begin(FailoverPolicy.DEFAULTS);
+        confirm();
+        answer(ClosedHandles.refused("access is denied"));
+        assertThat(world.core.trouble(VM)).contains("access is denied").doesNotContain("minutes");
+
+        confirmFor(9);
+        assertThat(closings).hasSize(1);
+        confirmFor(1);
+        assertThat(closings).hasSize(2);
+
+        world.locked.clear();
+        answer(new ClosedHandles(1, ""));
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void anExistingClusterUsesOnlyWinRmUntilItOptsIn() {
+        world.locked.add(VM);
+        begin(PolicyCodec.fromProto(io.drover.proto.v1.FailoverPolicy.getDefaultInstance()));
+        assertThat(world.core.trouble(VM)).contains("failover.closeHandles");
+
+        confirm();
+        assertThat(closings)
+                .extracting(call -> call.call().kind())
+                .containsExactly(GuestCall.Kind.CLOSE_HANDLES_BY_WINRM);
+    }
+}
