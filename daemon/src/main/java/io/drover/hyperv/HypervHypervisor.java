@@ -1,6 +1,5 @@
 package io.drover.hyperv;
 
-import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.calls.HostCalls;
@@ -26,11 +25,13 @@ import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.host.DiskReach;
 import io.drover.hyperv.host.HardwareRecords;
 import io.drover.hyperv.host.HostInspection;
+import io.drover.hyperv.host.RoutineDiskChecks;
 import io.drover.hyperv.host.SwitchHealth;
 import io.drover.hyperv.management.FileServers;
 import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.moves.LocalVms;
+import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.hyperv.takeover.HypervTakeovers;
 import io.drover.hyperv.takeover.Retirement;
 import io.drover.hyperv.takeover.TakeoverParts;
@@ -53,6 +54,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.Shares;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.nio.file.Path;
@@ -93,6 +95,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     private final HostInspection inspection;
     private final SwitchHealth switchHealth;
     private final DiskReach diskReach;
+    private final RoutineDiskChecks routineChecks;
     private final HypervMigration migration;
     private final Map<VmId, String> guids = new ConcurrentHashMap<>();
     private final HypervManagement management;
@@ -186,6 +189,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.capacity = new Capacity(calls);
         this.inspection = new HostInspection(calls, inventory, endings, wanted, InstantSource.system());
         this.diskReach = new DiskReach(calls);
+        this.routineChecks = new RoutineDiskChecks(parts.files()::size, diskReach::access, System::nanoTime);
         this.switchHealth = new SwitchHealth(calls, inventory);
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
@@ -256,6 +260,13 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public DiskAccess access(DiskSpec disk) {
         return diskReach.access(disk.path());
+    }
+
+    @Override
+    public DiskAccess reach(DiskSpec disk) {
+        return Shares.isShared(disk.path()) && localPath(disk.path()).isPresent()
+                ? routineChecks.reach(disk.path())
+                : access(disk);
     }
 
     @Override

@@ -102,8 +102,16 @@ public interface Hypervisor extends AutoCloseable {
     void forget(VmId vm);
 
     /**
+     * Like {@link #access}, but only to learn whether the file is reached, and without touching another host's locks or SMB
+     * lease. For routine checks. {@code READ} and {@code IN_USE} then say nothing about whether the disk is free.
+     */
+    default DiskAccess reach(DiskSpec disk) {
+        return access(disk);
+    }
+
+    /**
      * Looks at a disk's file by the path that this host's hypervisor uses. May block for as long as the storage does.
-     * Does not disturb the disk, even if it is in use.
+     * Does not harm a disk that is in use, but the attempt to open it can weaken its holder's SMB lease.
      */
     default DiskAccess access(DiskSpec disk) {
         return Files.isReadable(Path.of(disk.path())) ? DiskAccess.READ : DiskAccess.MISSING;

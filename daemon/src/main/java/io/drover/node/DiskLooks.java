@@ -35,7 +35,7 @@ final class DiskLooks {
     private final Guests guests;
     private final Map<String, Disk> disks = new HashMap<>();
 
-    private record Answer(DiskAccess access, Instant askedAt) {}
+    private record Answer(DiskAccess access, Instant askedAt, boolean hasOpened) {}
 
     private static final class Disk {
         private Optional<Instant> askedAt = Optional.empty();
@@ -66,18 +66,28 @@ final class DiskLooks {
         return disks.values().stream().filter(disk -> disk.askedAt.isPresent()).count();
     }
 
-    /** Begins a look if one is due, and returns whether it has. */
+    /**
+     * Begins a look if one is due, and returns whether it has.
+     *
+     * @param opens whether to find out if the disk is free, which can weaken its holder's SMB lease
+     */
     @CanIgnoreReturnValue
-    boolean look(String path) {
+    boolean look(String path, boolean opens) {
         Disk disk = disk(path);
         Instant now = loop.instant();
-        if (disk.askedAt.isPresent() || now.isBefore(disk.dueAt)) {
+        boolean isFirstOpen = opens
+                && disk.last
+                        .filter(last -> !last.hasOpened() && last.access().isReached())
+                        .isPresent();
+        if (disk.askedAt.isPresent() || (now.isBefore(disk.dueAt) && !isFirstOpen)) {
             return false;
         }
         disk.askedAt = Optional.of(now);
+        DiskSpec spec = new DiskSpec(path, "");
         loop.when(
-                guests.access(new DiskSpec(path, "")),
-                (found, failure) -> answered(disk, new Answer(failure == null ? found : DiskAccess.UNKNOWN, now)));
+                opens ? guests.access(spec) : guests.reach(spec),
+                (found, failure) ->
+                        answered(disk, new Answer(failure == null ? found : DiskAccess.UNKNOWN, now, opens)));
         return true;
     }
 
@@ -112,7 +122,7 @@ final class DiskLooks {
         Instant lately = loop.instant().minus(PATIENCE);
         boolean isFresh = disk(path)
                 .last
-                .filter(answer -> answer.askedAt().isAfter(lately))
+                .filter(answer -> answer.hasOpened() && answer.askedAt().isAfter(lately))
                 .isPresent();
         return settled(path)
                 .filter(access -> !access.isReached() || (isFresh && !falters(path)))

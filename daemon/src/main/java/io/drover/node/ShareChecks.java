@@ -36,6 +36,7 @@ final class ShareChecks {
      *
      * @param samples a few disks of each share. The others are asked only if the first falters, which it may do for
      *     reasons of its own
+     * @param disks those of VMs that may be cut off from their storage. Only these are opened
      */
     void check(Map<String, List<String>> samples, List<String> disks) {
         this.samples = samples;
@@ -44,13 +45,13 @@ final class ShareChecks {
         for (List<String> few : samples.values()) {
             if (!few.isEmpty()) {
                 List<String> asked = looks.falters(few.get(0)) ? few : few.subList(0, 1);
-                asked.forEach(looks::look);
+                asked.forEach(disk -> looks.look(disk, disks.contains(disk)));
                 wanted.addAll(asked);
             }
         }
         long room = disks.isEmpty() ? 0 : Math.min(BEGUN_AT_ONCE, UNDER_WAY_MAX - looks.underWay());
         for (int i = 0; i < disks.size() && room > 0; i++) {
-            room -= looks.look(disks.get(i)) ? 1 : 0;
+            room -= looks.look(disks.get(i), true) ? 1 : 0;
         }
         looks.keepOnly(wanted);
     }

@@ -56,6 +56,33 @@ class ShareChecksTest {
     }
 
     @Test
+    void aSampleIsOpenedOnlyOnceTheCoordinatorAsksForIt() {
+        CompletableFuture<DiskAccess> opening = new CompletableFuture<>();
+        ShareChecks routine = new ShareChecks(loop, new EmptyHost(0) {
+            @Override
+            public CompletionStage<DiskAccess> access(DiskSpec disk) {
+                asked.add(disk.path());
+                return opening;
+            }
+
+            @Override
+            public CompletionStage<DiskAccess> reach(DiskSpec disk) {
+                return CompletableFuture.completedStage(DiskAccess.READ);
+            }
+        });
+        Map<String, List<String>> samples = Map.of("/a", List.of("/a/1"));
+        routine.check(samples, List.of());
+        loop.pass(Duration.ofSeconds(1));
+        assertThat(asked).isEmpty();
+
+        routine.check(samples, List.of("/a/1"));
+        assertThat(routine.addTo(HostAbilities.UNKNOWN).access("/a/1")).isEqualTo(DiskAccess.UNKNOWN);
+        opening.complete(DiskAccess.IN_USE);
+        loop.pass(Duration.ofSeconds(1));
+        assertThat(routine.addTo(HostAbilities.UNKNOWN).access("/a/1")).isEqualTo(DiskAccess.IN_USE);
+    }
+
+    @Test
     void aLookThatFailsReachesNothing() {
         pending.put("/b/1", CompletableFuture.failedFuture(new IllegalStateException("no session")));
 

@@ -13,7 +13,6 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskAccess;
-import java.io.File;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -32,7 +31,6 @@ public final class DiskReach {
     private static final Set<String> VIRTUAL_DISKS = Set.of("vhd", "vhdx", "avhd", "avhdx", "vhds");
 
     private final HostCalls calls;
-    private final HeldDiskLooks heldDisks = new HeldDiskLooks(path -> new File(path).isFile(), System::nanoTime);
 
     public DiskReach(HostCalls calls) {
         this.calls = calls;
@@ -86,10 +84,7 @@ public final class DiskReach {
         if (!isVirtualDisk(path)) {
             return DiskAccess.UNKNOWN;
         }
-        return heldDisks.access(path, () -> askHost(path));
-    }
 
-    private DiskAccess askHost(String path) {
         String what = "cannot look at the disk " + path;
         try {
             CimResult result = settingsOf(what, path);

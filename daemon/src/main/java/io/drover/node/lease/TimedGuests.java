@@ -93,6 +93,11 @@ public final class TimedGuests implements Guests {
     }
 
     @Override
+    public CompletionStage<DiskAccess> reach(DiskSpec disk) {
+        return guests.reach(disk);
+    }
+
+    @Override
     public CompletionStage<Boolean> accepts(String host, int port) {
         return guests.accepts(host, port);
     }

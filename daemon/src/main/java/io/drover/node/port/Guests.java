@@ -33,12 +33,17 @@ public interface Guests {
     /** Looks at a disk's file. The stage waits for as long as the storage does. */
     CompletionStage<DiskAccess> access(DiskSpec disk);
 
+    /** See {@link io.drover.hypervisor.Hypervisor#reach}. */
+    default CompletionStage<DiskAccess> reach(DiskSpec disk) {
+        return access(disk);
+    }
+
     /** Returns the disks whose files are missing for this host. A doubt is no reason not to try a move. */
     default CompletionStage<List<DiskSpec>> unreachable(List<DiskSpec> disks) {
         CompletionStage<Stream<DiskSpec>> missing = CompletableFuture.completedStage(Stream.empty());
         for (DiskSpec disk : disks) {
             missing = missing.thenCombine(
-                    access(disk),
+                    reach(disk),
                     (others, found) -> found == DiskAccess.MISSING ? Stream.concat(others, Stream.of(disk)) : others);
         }
         return missing.thenApply(Stream::toList);

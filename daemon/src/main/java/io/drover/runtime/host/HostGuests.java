@@ -1,6 +1,5 @@
 package io.drover.runtime.host;
 
-import io.drover.model.ClosedHandles;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.DiskRequests;
 import io.drover.hypervisor.FileMoveChecks;
@@ -12,6 +11,7 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
+import io.drover.model.ClosedHandles;
 import io.drover.model.DiskAccess;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
@@ -109,6 +109,11 @@ public final class HostGuests implements Guests, GuestMoves {
     @Override
     public CompletionStage<DiskAccess> access(DiskSpec disk) {
         return checks.call(() -> hypervisor.access(disk));
+    }
+
+    @Override
+    public CompletionStage<DiskAccess> reach(DiskSpec disk) {
+        return checks.call(() -> hypervisor.reach(disk));
     }
 
     @Override
