@@ -7,7 +7,15 @@ function Send-Control([string] $Path, [hashtable] $Values) {
     $null = Invoke-RestMethod -Method Post -NoProxy "$(Get-ControlUrl $Path)?$($query -join '&')"
 }
 
-function Get-EmulatedVm([string] $Name) { (Invoke-RestMethod -NoProxy (Get-ControlUrl 'vms')).$Name }
+# ConfigurationLocation is the local folder behind the emulated share, so that scripts can read the VM's files.
+function Get-EmulatedVm([string] $Name) {
+    $mounts = (Get-Content $env:EMULATED_HOSTS -Raw | ConvertFrom-Json).mounts
+    $vms = (Invoke-RestMethod -NoProxy (Get-ControlUrl 'vms')).$Name
+    foreach ($vm in $vms) {
+        $vm | Add-Member ConfigurationLocation $vm.Path.Replace('\\fs', $mounts.$Name.'\\fs').Replace('\', '/')
+    }
+    $vms
+}
 
 function Test-ShareAccess([string] $Account) {
     $directory.ShareAccess[$Account] -eq 'Full' -and (Get-Content "$env:STAND_IN/folder-rights") -contains "${Account}:(OI)(CI)F"

@@ -213,10 +213,61 @@ Test-Case 'two hosts without a witness are told before anything is changed' {
     Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; OtherHosts = 'hv2.corp.example' }) '*Two hosts cannot tell*-WitnessHost*This will:*'
 }
 
+function Get-Definition([string] $Folder) { "$env:STAND_IN/vms/$Folder/Virtual Machines/A.vmcx" }
+
+# Creates a folder of the VM with the ID "a", and returns it.
+function New-VmFolder([string] $Folder, [string] $Successor, [string] $Files = 'gone', [switch] $Retired) {
+    $definition = Get-Definition $Folder
+    $null = [IO.Directory]::CreateDirectory((Split-Path $definition))
+    [IO.File]::WriteAllText($Retired ? "$definition.retired" : $definition, '')
+    if ($Successor) {
+        [IO.File]::WriteAllText(($definition -replace 'vmcx$', 'superseded'), "successor: $(Get-Definition $Successor)`r`nfiles: $Files`r`n")
+    }
+    "$env:STAND_IN/vms/$Folder"
+}
+
+function Uninstall-WithVm([string] $Folder) {
+    $notes = 'Drover: the automatic start action was 4 (always start).'
+    $machine.Vms = @(@{ Id = 'a'; Name = 'web'; State = 'Off'; Notes = $notes; ConfigurationLocation = $Folder })
+    Uninstall
+}
+
+Test-Case 'the uninstaller warns about a superseded registration, and does not change it' {
+    New-VmFolder 'Büro [2]'
+    New-VmFolder between -Successor 'Büro [2]' -Retired
+    $folders = @(
+        New-VmFolder held -Successor 'Büro [2]' -Files here
+        New-VmFolder outdated -Successor deleted -Files here
+        New-VmFolder restoredBeside -Successor 'Büro [2]'
+        New-VmFolder restoredAfterTwoFailovers -Successor between
+    )
+    foreach ($folder in $folders) {
+        Assert-Like (Uninstall-WithVm $folder) "VM 'web' is left as it is*superseded this registration*"
+        Assert-Equal (Read-Change) ''
+    }
+}
+
+Test-Case 'the uninstaller does not change a VM whose files it cannot check' {
+    $damaged = New-VmFolder damaged
+    [IO.File]::WriteAllText("$damaged/Virtual Machines/A.superseded", '')
+    foreach ($folder in $damaged, "$env:STAND_IN/lost-share") {
+        Assert-Like (Uninstall-WithVm $folder) "VM 'web' is left as it is*may be a stale registration*"
+        Assert-Equal (Read-Change) ''
+    }
+}
+
+Test-Case 'the uninstaller treats a restored VM without a successor as current' {
+    New-VmFolder left -Successor movedBack -Retired
+    foreach ($folder in (New-VmFolder restored -Successor deleted), (New-VmFolder movedBack -Successor left)) {
+        Uninstall-WithVm $folder
+        Assert-Like (Read-Change) 'set VM id=A start=4*'
+    }
+}
+
 Test-Case 'the uninstaller gives VMs their actions back, but not a registration without files' {
     $notes = "mine`nDrover: the automatic start action was 4 (always start).`nDrover: the automatic recovery action was 3 (restart)."
     $machine.Vms = @(
-        @{ Id = 'a'; Name = 'web'; State = 'Off'; Notes = $notes }
+        @{ Id = 'a'; Name = 'web'; State = 'Off'; Notes = $notes; ConfigurationLocation = New-VmFolder web }
         @{ Id = 'b'; Name = 'stale'; State = 'OffCritical'; Notes = $notes }
         @{ Id = 'c'; Name = 'other'; State = 'Running'; Notes = '' }
     )

@@ -1,5 +1,57 @@
 # Part of Uninstall-Drover.ps1: gives VMs back the automatic actions that the agent has noted in their notes.
 
+# Unlike Test-Path, this throws if the share is unreachable or access is denied.
+function Test-VmFile {
+    param([string] $File)
+
+    try {
+        $null = [System.IO.File]::GetAttributes($File)
+        $true
+    } catch [System.IO.FileNotFoundException], [System.IO.DirectoryNotFoundException] {
+        $false
+    }
+}
+
+# Returns the lines of GUID.superseded beside a definition, or nothing if there is no such file.
+function Read-SupersededNote {
+    param([string] $Definition)
+
+    $file = [System.IO.Path]::ChangeExtension($Definition, 'superseded')
+    if (Test-VmFile -File $file) {
+        $lines = [System.IO.File]::ReadAllLines($file)
+        if (@($lines -like 'successor: ?*').Count -ne 1) {
+            throw "$file is damaged."
+        }
+        $lines
+    }
+}
+
+# Returns whether a failover has replaced a definition. Throws if that cannot be determined.
+function Test-Superseded {
+    param([string] $Definition)
+
+    if (-not (Test-VmFile -File $Definition)) {
+        throw "$Definition is missing."
+    }
+    $lines = @(Read-SupersededNote -Definition $Definition)
+    if ($lines -notcontains 'files: gone') {
+        return $lines.Count -gt 0
+    }
+    # The definition was gone, so it has been restored. It is current unless a later one still exists.
+    $visited = @($Definition)
+    while ($lines.Count -gt 0) {
+        $successor = @($lines -like 'successor: ?*')[0] -replace '^successor: '
+        if ($visited -contains $successor) {
+            break
+        } elseif (Test-VmFile -File $successor) {
+            return $true
+        }
+        $visited += $successor
+        $lines = @(Read-SupersededNote -Definition $successor)
+    }
+    $false
+}
+
 function Restore-AutomaticAction {
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
     param()
@@ -11,13 +63,25 @@ function Restore-AutomaticAction {
         if ("$($vm.State)" -like '*Critical') {
             Write-Warning "VM '$($vm.Name)' is left as it is, because this host cannot read its files."
             continue
+        }
+        $id = "$($vm.Id)".ToUpperInvariant()
+        try {
+            $definition = [System.IO.Path]::Combine($vm.ConfigurationLocation, 'Virtual Machines', "$id.vmcx")
+            $isSuperseded = Test-Superseded -Definition $definition
+        } catch {
+            Write-Warning "VM '$($vm.Name)' is left as it is, because it may be a stale registration. Run this script again in a session that can read its files. $_"
+            continue
+        }
+        if ($isSuperseded) {
+            Write-Warning "VM '$($vm.Name)' is left as it is, because a failover has superseded this registration. Do not start it: it uses the disks of the current VM. Removing it can merge that VM's checkpoints."
+            continue
         } elseif (-not $PSCmdlet.ShouldProcess("VM '$($vm.Name)'", 'give it its automatic start and recovery actions back')) {
             continue
         }
         $values = [regex]::Matches($vm.Notes, $note) | ForEach-Object {
             "<PROPERTY NAME=""$($properties[$_.Groups[1].Value])"" TYPE=""uint16""><VALUE>$($_.Groups[2].Value)</VALUE></PROPERTY>"
         }
-        $key = "<PROPERTY NAME=""InstanceID"" TYPE=""string""><VALUE>Microsoft:$("$($vm.Id)".ToUpperInvariant())</VALUE></PROPERTY>"
+        $key = "<PROPERTY NAME=""InstanceID"" TYPE=""string""><VALUE>Microsoft:$id</VALUE></PROPERTY>"
         # Set-VM has no parameter for the recovery action.
         $service = Get-CimInstance -Namespace 'root\virtualization\v2' -ClassName 'Msvm_VirtualSystemManagementService'
         $result = Invoke-CimMethod -InputObject $service -MethodName 'ModifySystemSettings' -Confirm:$false -Arguments @{
