@@ -11,7 +11,7 @@ public final class Win32Errors {
     private Win32Errors() {}
 
     /** Returns whether the code means that a file or folder does not exist. A missing server or share does not count. */
-    public static boolean isMissing(int code) {
+    static boolean isMissing(int code) {
         return code == WinError.ERROR_FILE_NOT_FOUND
                 || code == WinError.ERROR_PATH_NOT_FOUND
                 || code == WinError.ERROR_DIRECTORY;
@@ -25,8 +25,7 @@ public final class Win32Errors {
                     ERROR_DISK_QUOTA_EXCEEDED,
                     ERROR_DISK_RESOURCES_EXHAUSTED -> Kind.FULL;
             case WinError.ERROR_SEM_TIMEOUT, WinError.ERROR_TIMEOUT, WinError.ERROR_NETWORK_BUSY -> Kind.SLOW;
-            case WinError.ERROR_NOT_READY,
-                    WinError.ERROR_REM_NOT_LIST,
+            case WinError.ERROR_REM_NOT_LIST,
                     WinError.ERROR_BAD_NETPATH,
                     WinError.ERROR_DEV_NOT_EXIST,
                     WinError.ERROR_UNEXP_NET_ERR,

@@ -19,6 +19,7 @@ import java.nio.file.NoSuchFileException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.LongPredicate;
@@ -220,9 +221,14 @@ final class Win32FileCalls implements FileCalls {
     public void create(SharePath file, byte[] content) throws IOException {
         try (OpenFile out = open(file, WinNT.GENERIC_WRITE, SHARE_ALL, WinNT.CREATE_NEW, WinNT.FILE_ATTRIBUTE_NORMAL)) {
             IntByReference count = new IntByReference();
-            require(file, Kernel32.INSTANCE.WriteFile(out.handle(), content, content.length, count, null));
-            if (count.getValue() != content.length) {
-                throw failure(file, WinError.ERROR_WRITE_FAULT);
+            // After a short write, the next one reports the cause.
+            for (byte[] rest = content;
+                    rest.length > 0;
+                    rest = Arrays.copyOfRange(rest, count.getValue(), rest.length)) {
+                require(file, Kernel32.INSTANCE.WriteFile(out.handle(), rest, rest.length, count, null));
+                if (count.getValue() == 0) {
+                    throw failure(file, WinError.ERROR_WRITE_FAULT);
+                }
             }
             require(file, Kernel32.INSTANCE.FlushFileBuffers(out.handle()));
         }
