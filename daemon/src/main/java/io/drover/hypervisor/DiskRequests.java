@@ -53,6 +53,10 @@ public final class DiskRequests {
         try {
             return file.isPresent() ? Files.readString(file.get()) : "";
         } catch (NoSuchFileException e) {
+            // On a share that is lost and returns, an old token would otherwise look like a new request.
+            if (!Files.isDirectory(file.orElseThrow().resolveSibling(""))) {
+                throw new UncheckedIOException(e);
+            }
             return "";
         } catch (IOException e) {
             throw new UncheckedIOException(e);

@@ -1,11 +1,13 @@
 package io.drover.hypervisor;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -36,6 +38,13 @@ class DiskRequestsTest {
 
         requests.withdraw(on(disk));
         assertThat(folder).isEmptyDirectory();
+    }
+
+    @Test
+    void aLostShareDoesNotCountAsNoRequest() {
+        String disk = folder.resolve("lost").resolve("disk.img").toString();
+
+        assertThatThrownBy(() -> requests.read(VM, disk)).isInstanceOf(UncheckedIOException.class);
     }
 
     @Test

@@ -7,6 +7,8 @@ public enum FailureKind {
 
     /** The VM's storage is away. This is not the VM's fault either. */
     STORAGE_AWAY,
+    /** The storage has too little free space. */
+    STORAGE_FULL,
     /** The hypervisor does not answer, or the directory that it needs for a login. */
     HOST_SILENT,
     /** The host has no memory for the guest. */

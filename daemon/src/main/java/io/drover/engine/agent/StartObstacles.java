@@ -54,6 +54,7 @@ final class StartObstacles {
             case STORAGE_LOCKED -> handles.or(() -> Optional.of("another host to release its storage"));
             case IMPORT_FAILED -> handles;
             case HOST_SILENT -> Optional.of("its hypervisor to answer");
+            case STORAGE_FULL -> Optional.of("free space on its storage");
             case NO_MEMORY -> Optional.of("free memory");
             case NO_LEASE, OTHER -> Optional.empty();
         };

@@ -2,6 +2,7 @@ package io.drover.hyperv.calls;
 
 import static java.util.Map.entry;
 
+import io.drover.hyperv.files.Win32Errors;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimResult;
@@ -25,6 +26,9 @@ import java.util.stream.Stream;
 public final class ErrorCodes {
     /** Host messages contain the numeric HRESULT in every language. */
     private static final Pattern HRESULT = Pattern.compile("0x([89A-Fa-f][0-9A-Fa-f]{7})(?![0-9A-Fa-f])");
+
+    /** The upper half of an HRESULT that holds a Win32 error code in its lower half. */
+    private static final long WIN32_FAILURE = 0x8007;
 
     private static final int HEX = 16;
     private static final int EVIDENCE_MAX = 400;
@@ -130,6 +134,10 @@ public final class ErrorCodes {
             return hresults().map(BY_HRESULT::get).filter(Objects::nonNull).findFirst();
         }
 
+        private Optional<HypervProblem> byFileError() {
+            return hresults().flatMap(code -> ofFileError(code).stream()).findFirst();
+        }
+
         /** Microsoft lists the general error of .NET for key protectors. Any other code says more. */
         private Optional<HypervProblem> byGeneralError() {
             return Optional.of(HypervProblem.KEY_MISSING).filter(unused -> text.contains("0x80131500"));
@@ -146,12 +154,28 @@ public final class ErrorCodes {
     /** Returns the problem for the most specific known code, using a warning only as a last resort. */
     public static HypervProblem of(List<HostError> errors) {
         return first(errors, HostError::byHresult)
+                .or(() -> first(errors, HostError::byFileError))
                 .or(() -> first(errors, each -> byMessage(each).filter(known -> known != HypervProblem.LONG_BLACKOUT)))
                 .or(() -> first(errors, HostError::byGeneralError))
                 .or(() -> first(errors, HostError::byEventOfMove))
                 .or(() -> first(errors, ErrorCodes::byMessage))
                 .or(() -> first(errors, ErrorCodes::byCodeOfJob))
                 .orElse(HypervProblem.UNKNOWN);
+    }
+
+    /** Hyper-V passes the errors of its own file operations on as HRESULTs. */
+    private static Optional<HypervProblem> ofFileError(long hresult) {
+        if (hresult >>> Short.SIZE != WIN32_FAILURE) {
+            return Optional.empty();
+        }
+        return switch (Win32Errors.kindOf(Short.toUnsignedInt((short) hresult))) {
+            case FULL -> Optional.of(HypervProblem.STORAGE_FULL);
+            case SLOW -> Optional.of(HypervProblem.STORAGE_SLOW);
+            case UNREACHABLE -> Optional.of(HypervProblem.SHARE_UNREACHABLE);
+            case DENIED -> Optional.of(HypervProblem.ACCESS_DENIED);
+            case LOCKED -> Optional.of(HypervProblem.STORAGE_LOCKED);
+            case OTHER_VOLUME, EXISTS, UNKNOWN -> Optional.empty();
+        };
     }
 
     private static Optional<HypervProblem> first(

@@ -70,6 +70,21 @@ public enum HypervProblem {
             Kind.STORAGE_UNREACHABLE,
             "files of the virtual machine cannot be reached",
             "check the path, the share, and the rights of the hosts' computer accounts on it"),
+    /** 0x80070070, 0x80070027, 0x8007050F: the volume is full, or a quota is used up. */
+    STORAGE_FULL(
+            Kind.STORAGE_FULL,
+            "the storage of the virtual machine does not have enough free space",
+            "free space on the share or volume, or raise its quota; a start can need as much as the VM's memory"),
+    /** 0x80070079: an SMB request has timed out. */
+    STORAGE_SLOW(
+            Kind.STORAGE_UNREACHABLE,
+            "the storage or the network has not answered in time",
+            "check the load of the file server, and the network to it"),
+    /** 0x80070035, 0x80070040, 0x80070043 and other network errors. A live migration can also use SMB. */
+    SHARE_UNREACHABLE(
+            Kind.STORAGE_UNREACHABLE,
+            "a network path cannot be reached",
+            "check the file server, the share's name and TCP port 445; for a migration, also the network between the hosts"),
     /** ReturnValue 32779 from an import, 0x80070020: another host has the files open. */
     STORAGE_LOCKED(
             Kind.STORAGE_LOCKED,

@@ -66,8 +66,14 @@ public final class RehearsalFailure extends RuntimeException {
     static RehearsalFailure judged(HypervisorException failure) {
         boolean isAnswer = switch (failure.kind()) {
             case REFUSED, STORAGE_LOCKED, IMPORT_FAILED, FAILED -> true;
-            case UNREACHABLE, NO_SUCH_GUEST, STORAGE_UNREACHABLE, STORAGE_AWAY, OUT_OF_MEMORY, NO_SLOT, TIMEOUT ->
-                false;
+            case UNREACHABLE,
+                    NO_SUCH_GUEST,
+                    STORAGE_UNREACHABLE,
+                    STORAGE_AWAY,
+                    STORAGE_FULL,
+                    OUT_OF_MEMORY,
+                    NO_SLOT,
+                    TIMEOUT -> false;
         };
         boolean isOfCall = Stream.<Throwable>iterate(failure, Objects::nonNull, Throwable::getCause)
                 .anyMatch(CimException.class::isInstance);

@@ -311,6 +311,7 @@ final class ActionRunner {
                 case STORAGE_AWAY -> FailureKind.STORAGE_AWAY;
                 // A file server may answer and still withhold a VM's files, and nothing tells when that ends.
                 case STORAGE_UNREACHABLE -> isOnShare.test(vm) ? FailureKind.STORAGE_AWAY : FailureKind.OTHER;
+                case STORAGE_FULL -> FailureKind.STORAGE_FULL;
                 case IMPORT_FAILED -> FailureKind.IMPORT_FAILED;
                 case UNREACHABLE -> FailureKind.HOST_SILENT;
                 case OUT_OF_MEMORY -> FailureKind.NO_MEMORY;

@@ -26,6 +26,10 @@ public final class QemuFailure {
             return new HypervisorException(
                     Kind.STORAGE_LOCKED, message, "find the QEMU that has the disk open and end it there");
         }
+        if (text.contains("No space left on device") || text.contains("Disk quota exceeded")) {
+            return new HypervisorException(
+                    Kind.STORAGE_FULL, message, "free space on that storage, or raise its quota");
+        }
         if (text.contains("Could not open") || text.contains("Could not read") || text.contains("Input/output error")) {
             return new HypervisorException(
                     Kind.STORAGE_UNREACHABLE, message, "check that this host reaches the guest's disks and boot image");
