@@ -465,7 +465,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         SystemFacts here = now.or(() -> named(vm, inventory.one(guid)))
                 .orElseThrow(() -> VmFailures.noSuchGuest("start", vm.id()));
         keepFromStartingByItself(vm, here, settings);
-        copyOf(vm).ifPresent(copy -> Registration.requireAllIn(vm, copy, settings.get()));
+        copyOf(vm).ifPresent(copy -> takeovers.requireAllIn(vm, copy, settings.get()));
         if (now.isPresent() && !here.isStorageLost()) {
             new MacAddresses(calls).keep(vm.id(), here.guid());
         }
@@ -478,6 +478,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         power.start(vm.id(), here);
         forgotten.remove(vm.id());
         expected.arrived(vm.id());
+        copyOf(vm).ifPresent(takeovers::started);
     }
 
     private void refuseIfBeingRemoved(VmSpec vm) {

@@ -46,17 +46,21 @@ public interface HostManagement {
      * Copies a VM's definition into a new folder, once no host writes to its disks. If the agent cannot do that, the result
      * is the definition itself.
      *
-     * @throws HypervisorException with {@link HypervisorException.Kind#STORAGE_LOCKED} if it has to wait
+     * @throws HypervisorException if it has to wait for a lock, the share or a long copy
      */
     Takeover.Result takeOver(Takeover request);
+
+    /** Returns the definition on record or, if that is gone, the one that a restore or rollback has left. Only reads. */
+    Takeover.Result locate(VmSpec vm);
 
     /**
      * Removes this host's registration of a definition that the VM's own has replaced. Does nothing if there is none.
      *
      * @param vm from a record that has just been read
+     * @param isHostNeeded whether to do so before the VM has started from its new definition
      * @throws HypervisorException if the removal could harm the VM, or it is unknown whether it could
      */
-    void retire(VmSpec vm, Announcer acts);
+    void retire(VmSpec vm, boolean isHostNeeded, Announcer acts);
 
     /** Moves the definition of a running VM into a new folder. Its disks stay. */
     void separate(VmSpec vm, long generation);

@@ -22,6 +22,8 @@ public final class HypervisorException extends RuntimeException {
         STORAGE_FULL,
         /** An import failed for a reason that is not known. After a host's death, that may be one of its locks. */
         IMPORT_FAILED,
+        /** A VM's files are being copied. The copy continues only while the call is repeated. */
+        COPYING,
         /** The host does not have enough memory. */
         OUT_OF_MEMORY,
         /** A host already takes part in as many migrations as it allows. Nothing was begun. */

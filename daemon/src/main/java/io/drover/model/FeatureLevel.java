@@ -44,8 +44,14 @@ public final class FeatureLevel {
     /** The coordinator may lead a maintenance run. An earlier one would leave it standing, with a host out of service. */
     public static final int OWN_MAINTENANCE = 6;
 
+    /**
+     * A failover on Hyper-V renames memory-sized files after their new folder is on record. Earlier versions would not finish
+     * that after a crash, and would import or delete an incomplete definition.
+     */
+    public static final int MOVED_STATE_FILES = 7;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = OWN_DEFINITIONS;
+    public static final int NEWEST = MOVED_STATE_FILES;
 
     private FeatureLevel() {}
 }

@@ -5,8 +5,14 @@ package io.drover.model;
  *
  * @param generation that of the VM's record. A second request for it finds the copy of the first, once that is on record
  * @param awaitsHandOver whether to fail while another host has the definition open, because it may yet hand it over
+ * @param mayRename whether memory-sized files may be renamed; see {@link FeatureLevel#MOVED_STATE_FILES}
  */
-public record Takeover(VmSpec vm, long generation, boolean awaitsHandOver) {
+public record Takeover(VmSpec vm, long generation, boolean awaitsHandOver, boolean mayRename) {
+    /** Creates a request that may rename files. */
+    public Takeover(VmSpec vm, long generation, boolean awaitsHandOver) {
+        this(vm, generation, awaitsHandOver, true);
+    }
+
     /**
      * What to import.
      *

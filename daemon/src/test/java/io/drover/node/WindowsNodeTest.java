@@ -58,7 +58,12 @@ class WindowsNodeTest {
         }
 
         @Override
-        public CompletionStage<Void> retire(VmSpec vm, Announcer acts) {
+        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts) {
             throw new AssertionError();
         }
 

@@ -199,7 +199,12 @@ final class AgentGuests implements Guests, GuestMoves {
         }
 
         @Override
-        public CompletionStage<Void> retire(VmSpec vm, Announcer acts) {
+        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
+            return CompletableFuture.completedStage(new Takeover.Result(vm.definition(), ""));
+        }
+
+        @Override
+        public CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts) {
             return call(done -> {
                 try {
                     hypervisor.takeovers().retire(program, vm, acts, done);

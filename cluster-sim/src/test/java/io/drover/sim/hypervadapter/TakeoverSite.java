@@ -141,8 +141,12 @@ final class TakeoverSite implements AutoCloseable {
 
         /** Removes this host's registration if it is of an earlier definition. */
         void retire() {
+            retire(false);
+        }
+
+        void retire(boolean isHostNeeded) {
             if (look().filter(guest -> guest.hasOtherFilesThan(vm.spec)).isPresent()) {
-                management().retire(vm.spec, (act, grounds) -> acts.add(grounds));
+                management().retire(vm.spec, isHostNeeded, (act, grounds) -> acts.add(grounds));
             }
         }
 
@@ -154,7 +158,7 @@ final class TakeoverSite implements AutoCloseable {
 
         /** Does all that the VM's owner does until it runs. */
         void bringUp() {
-            retire();
+            retire(true);
             Optional<GuestStatus> here = look();
             if (here.isEmpty()) {
                 copy();

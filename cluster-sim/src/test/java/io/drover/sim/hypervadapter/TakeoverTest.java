@@ -302,10 +302,14 @@ class TakeoverTest {
     }
 
     @Test
-    void aVmWhoseGuestStateStaysBehindIsNotStarted() {
+    void aVmWhoseGuestStateStaysBehindIsNotStartedAndKeepsItsOldRegistration() throws IOException {
         hosts.misbehave("HV2", Misbehaviour.GUEST_STATE_KEEPS_PATH, true);
         hosts.powerOff("HV1");
 
         assertThatThrownBy(vm.agent("HV2")::bringUp).hasMessageContaining("GuestStateDataRoot");
+
+        hosts.powerOn("HV1");
+        assertThatThrownBy(() -> vm.agent("HV1").retire(true)).hasMessageContaining("cannot start");
+        assertThat(vm.on("HV1")).isPresent();
     }
 }

@@ -82,7 +82,10 @@ final class ActionResults {
 
     /** A start may still wait for its storage after this, so that wait goes on. */
     void takenOver(TrackedVm vm, long id, Takeover.Result result) {
-        if (ended(vm, id) != null) {
+        PendingCall pending = ended(vm, id);
+        if (pending != null && pending.call().kind() == GuestCall.Kind.LOCATE) {
+            LostDefinitions.located(vm, result.definition());
+        } else if (pending != null) {
             takeovers.done(vm, result);
         }
     }
@@ -109,8 +112,10 @@ final class ActionResults {
             reads.read(vm);
         } else if (pending.call().kind() == GuestCall.Kind.START) {
             vm.stay().copy = null;
-        } else if (pending.call().kind() == GuestCall.Kind.RETIRE) {
+        } else if (pending.call().isRetirement()) {
             vm.retirement.tried(core.now);
+        } else if (pending.call().kind() == GuestCall.Kind.LOCATE) {
+            vm.stay().searches.tried(core.now);
         }
         return pending;
     }
@@ -143,7 +148,10 @@ final class ActionResults {
         }
         GuestCall call = pending.call();
         String why = text + (remedy.isEmpty() ? "" : "; " + remedy);
-        if (call.kind() == GuestCall.Kind.RETIRE) {
+        if (call.kind() == GuestCall.Kind.LOCATE) {
+            // The start or the retirement that follows reports the same cause.
+            return;
+        } else if (call.isRetirement()) {
             notRetired(vm, call, why);
             return;
         }

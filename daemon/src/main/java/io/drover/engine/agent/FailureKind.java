@@ -15,6 +15,8 @@ public enum FailureKind {
     NO_MEMORY,
     /** The VM could not be registered here, and the host does not say why. */
     IMPORT_FAILED,
+    /** The VM's files are being copied. The copy continues only while the call is repeated. */
+    COPYING,
     /** The call was not made because the node's lease had expired. */
     NO_LEASE,
 

@@ -68,6 +68,10 @@ public record GuestCall(
         TAKE_OVER(LEASE, "", "could not be started"),
         /** Removes this host's registration of an earlier definition, if that is safe. */
         RETIRE(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
+        /** The same for a VM that no other host starts, although it may never have run from its new definition. */
+        RETIRE_TO_START(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
+        /** Finds the VM's definition, in case a restore or a rollback has removed the one on record. */
+        LOCATE(LEASE, "", "has a definition that could not be found"),
         /** Moves a running VM's definition into a folder of its own. */
         SEPARATE(LEASE, "", "its definition could not be moved away from another host's stale registration"),
         /** Deletes the files that earlier failovers of a running VM left behind. */
@@ -137,9 +141,8 @@ public record GuestCall(
     /** Returns after how long an unanswered call counts as failed. */
     Duration timeout() {
         return switch (kind) {
-            // Both write files that can be as large as the VM's memory.
+            // It writes a file that can be as large as the VM's memory.
             case SAVE -> Timeouts.CALL.plusMinutes(10);
-            case TAKE_OVER -> Timeouts.CALL.plusMinutes(30);
             default -> Timeouts.CALL.plus(grace);
         };
     }
@@ -187,6 +190,10 @@ public record GuestCall(
     /** Returns whether this call stops the guest because of its record. */
     boolean isStop() {
         return kind == Kind.SHUT_DOWN || kind == Kind.TURN_OFF || kind == Kind.TURN_OFF_COPY;
+    }
+
+    boolean isRetirement() {
+        return kind == Kind.RETIRE || kind == Kind.RETIRE_TO_START;
     }
 
     boolean isSelfFencing() {

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.DefinitionPath;
+import io.drover.model.DesiredState;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.Grounds;
 import io.drover.model.GuestState;
@@ -51,7 +52,16 @@ final class Retirements {
             vm.evaluateBy(vm.retirement.dueAt());
             return Optional.empty();
         }
-        return Optional.of(GuestCall.of(GuestCall.Kind.RETIRE));
+        return Optional.of(GuestCall.of(isHostNeeded(record) ? GuestCall.Kind.RETIRE_TO_START : GuestCall.Kind.RETIRE));
+    }
+
+    /** Returns whether the VM should run, and the placement for which its definition was copied has ended. */
+    private boolean isHostNeeded(VmRecord record) {
+        boolean hasOtherOwner = record.phase().nodes().stream().anyMatch(node -> !node.equals(core.self));
+        long copiedFor = DefinitionPath.of(record.spec().definition())
+                .map(path -> path.generation().orElse(0))
+                .orElse(0L);
+        return record.desired() == DesiredState.RUNNING && (!hasOtherOwner || copiedFor < record.generation());
     }
 
     /** Returns whether this host has moved the definition, and has lost its power or the records before it could say so. */

@@ -53,6 +53,7 @@ final class StartObstacles {
             case STORAGE_AWAY -> Optional.of("its storage to return");
             case STORAGE_LOCKED -> handles.or(() -> Optional.of("another host to release its storage"));
             case IMPORT_FAILED -> handles;
+            case COPYING -> Optional.of("a copy of its memory file");
             case HOST_SILENT -> Optional.of("its hypervisor to answer");
             case STORAGE_FULL -> Optional.of("free space on its storage");
             case NO_MEMORY -> Optional.of("free memory");
@@ -69,7 +70,7 @@ final class StartObstacles {
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean mayBeStale = isRegistered
                 && !(vm.stay().isRegisteredAnew && deadHost(vm, kind).isPresent());
-        return vm.startWait.isOverdue() && (mayBeStale || !isLocked);
+        return kind != FailureKind.COPYING && vm.startWait.isOverdue() && (mayBeStale || !isLocked);
     }
 
     /** Returns the node that the VM has just been failed over from, while a file server may still keep its handles. */

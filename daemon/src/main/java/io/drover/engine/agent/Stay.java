@@ -26,6 +26,13 @@ final class Stay {
 
     final HandleClosing.Attempts closing = new HandleClosing.Attempts();
 
+    /** The definition on record when it was last searched for; empty if it never was. */
+    String searchedDefinition = "";
+
+    /** The definition that exists instead of that one; empty if the search found no other. */
+    String foundDefinition = "";
+
+    final Repetition searches = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofSeconds(30)));
     final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
     final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
 

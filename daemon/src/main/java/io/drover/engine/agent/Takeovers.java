@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.DefinitionPath;
 import io.drover.model.EventKind;
+import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.Severity;
@@ -40,7 +41,8 @@ final class Takeovers {
                     "has its definition copied to " + copy.target());
         }
         boolean awaitsHandOver = !isFailedOver(record) && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
-        return GuestCall.takeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver));
+        boolean mayRename = core.settings.featureLevel() >= FeatureLevel.MOVED_STATE_FILES;
+        return GuestCall.takeOver(new Takeover(record.spec(), record.generation(), awaitsHandOver, mayRename));
     }
 
     /** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */

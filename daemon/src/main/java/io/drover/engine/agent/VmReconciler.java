@@ -24,6 +24,7 @@ final class VmReconciler {
     private final RemovedGuests removed;
     private final HandleClosing closing;
     private final Takeovers takeovers;
+    private final LostDefinitions lostDefinitions;
     private final Retirements retirements;
     private final StartQueue starts;
     private final OutsideActs outsideActs;
@@ -51,6 +52,7 @@ final class VmReconciler {
         this.removed = removed;
         this.closing = closing;
         this.takeovers = takeovers;
+        this.lostDefinitions = new LostDefinitions(core);
         this.retirements = new Retirements(core);
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
@@ -159,6 +161,7 @@ final class VmReconciler {
         boolean isStopped = isHeld || selfFencing.isSavedByMistake(vm, seen.record());
         Optional<Duty> next = clustered
                 .duty(vm, seen, isStopped)
+                .or(() -> lostDefinitions.duty(vm, seen))
                 .or(() -> retirements.duty(vm, seen))
                 .or(() -> hostRestart.duty(vm, seen))
                 .or(() -> outsideActs.duty(vm, seen, isStopped))

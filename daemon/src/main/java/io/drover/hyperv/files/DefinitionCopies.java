@@ -1,71 +1,53 @@
 package io.drover.hyperv.files;
 
+import io.drover.hyperv.files.LargeFiles.Transfer;
 import io.drover.hyperv.files.ShareFiles.Stamp;
 import io.drover.hyperv.files.ShareFiles.Tolerance;
 import io.drover.model.DefinitionPath;
-import io.drover.model.DiskSpec;
-import io.drover.model.Shares;
 import io.drover.model.Takeover;
 import io.drover.model.Tie;
 import io.drover.model.VmSpec;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.NoSuchFileException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.UUID;
+import java.util.function.Supplier;
 
-/** Copies a VM's definition, guest state and checkpoints into a new folder. The disks stay. Blocks; thread-safe. */
+/**
+ * Copies a VM's definition, guest state and checkpoints into a new folder. Memory-sized files are left to {@link
+ * LargeFiles}, and the disks stay. Blocks; thread-safe.
+ */
 public final class DefinitionCopies {
-    /** The files of a VM or a checkpoint, the definition first. */
-    static final List<String> ENDINGS = List.of("vmcx", "vmgs", "vmrs");
-
-    /** More takeovers than this since a backup of the records are a loop. */
-    static final int CHAIN_MAX = 256;
-
-    private static final int RANDOM_DIGITS = 6;
+    /** State files of more bytes than this are renamed where possible. Definitions and TPM state are smaller. */
+    public static final long LARGE_FILE = 16L << 20;
 
     private final ShareFiles files;
+    private final VmFiles vmFiles;
+    private final LargeFiles largeFiles;
+    private final Supplier<String> tags;
 
-    public DefinitionCopies(ShareFiles files) {
+    /** @param tags supplies letters and digits that make a folder's name unique */
+    public DefinitionCopies(ShareFiles files, Supplier<String> tags) {
         this.files = files;
-    }
-
-    /** Returns the latest definition that has replaced this one, or else this one. Only restored records are behind. */
-    public DefinitionPath latest(DefinitionPath recorded) throws IOException {
-        DefinitionPath latest = recorded;
-        DefinitionPath next = recorded;
-        for (int i = 0; i < CHAIN_MAX; i++) {
-            Optional<Superseded> mark = Superseded.of(files, next);
-            if (mark.isEmpty() || (mark.get().areFilesGone() && isThere(next))) {
-                break;
-            }
-            next = mark.get().successor();
-            latest = isThere(next) ? next : latest;
-        }
-        return latest;
-    }
-
-    private boolean isThere(DefinitionPath definition) throws IOException {
-        return files.listIfAny(definition.machines()).stream()
-                .anyMatch(ShareFiles.nameOf(definition.file())::equalsIgnoreCase);
+        this.vmFiles = new VmFiles(files);
+        this.largeFiles = new LargeFiles(files);
+        this.tags = tags;
     }
 
     /**
-     * Returns a copy of a definition for this stay of the VM. That is the source itself if it was made for it.
+     * Returns a copy of a definition for this placement of the VM, or the source itself if it was made for it. The source
+     * stays unchanged. Once the copy is on record, it has to be {@linkplain #complete completed}.
      *
+     * @param source must be complete
      * @param host this host's computer name
      * @throws ShareFiles.InUse if a host writes to the VM's files, or may hand the VM over
      */
-    public DefinitionPath copy(DefinitionPath source, Takeover request, String host) throws IOException {
+    public DefinitionPath copy(DefinitionPath source, Takeover request, String host, CopyMonitor monitor)
+            throws IOException {
         boolean isOwn = source.generation().equals(OptionalLong.of(request.generation()))
                 && Origin.of(files, source)
                         .filter(origin -> origin.host().equalsIgnoreCase(host))
@@ -77,13 +59,17 @@ public final class DefinitionCopies {
             files.probe(source.file(), Tolerance.NOBODY);
         }
         List<String> disks = idleDisks(request.vm());
-        DefinitionPath target = next(source, request.generation());
+        List<String> checkpointDisks = VmFiles.ofCheckpoints(disks);
+        DefinitionPath target = source.next(request.generation(), tags.get());
+        List<Transfer> transfers = vmFiles.definition(source, target, !checkpointDisks.isEmpty());
         try {
-            copyUnchanged(source, target, hasCheckpoints(disks));
-            if (!idleDisks(request.vm()).equals(disks)) {
+            copyOrDefer(transfers, target, request.mayRename(), monitor);
+            if (!vmFiles.definition(source, target, !checkpointDisks.isEmpty()).equals(transfers)
+                    || !idleDisks(request.vm()).equals(disks)) {
                 throw new ShareFiles.InUse(source.file());
             }
-            new Origin(source, host, ofCheckpoints(disks), checkpointsIn(target.checkpoints())).write(files, target);
+            FirstStart.AWAITED.write(files, target);
+            new Origin(source, host, checkpointDisks, vmFiles.checkpointIdentifiers(target)).write(files, target);
             return target;
         } catch (IOException e) {
             discard(target, e);
@@ -91,9 +77,53 @@ public final class DefinitionCopies {
         }
     }
 
-    /** Returns a folder that has never been used. */
-    private static DefinitionPath next(DefinitionPath source, long generation) {
-        return source.next(generation, UUID.randomUUID().toString().substring(0, RANDOM_DIGITS));
+    /** Moves the memory-sized files into a copy that is on record. Does nothing if the definition is complete. */
+    public void complete(DefinitionPath definition, CopyMonitor monitor) throws IOException {
+        largeFiles.finish(definition, monitor);
+    }
+
+    private void copyOrDefer(List<Transfer> transfers, DefinitionPath target, boolean mayRename, CopyMonitor monitor)
+            throws IOException {
+        List<Transfer> small = new ArrayList<>();
+        List<Transfer> deferred = new ArrayList<>();
+        Map<Transfer, Stamp> large = new LinkedHashMap<>();
+        for (Transfer each : transfers) {
+            if (!isLarge(each)) {
+                small.add(each);
+            } else if (mayRename && each.mayRename() && isClosed(each.source())) {
+                deferred.add(each);
+            } else {
+                large.put(each, files.stamp(each.source()));
+            }
+        }
+        largeFiles.copy(List.copyOf(large.keySet()), target, monitor);
+        for (Transfer each : small) {
+            files.copy(each.source(), each.target());
+        }
+        // Comparing only after the last copy shows that the files belong together.
+        for (Transfer each : transfers) {
+            if (!deferred.contains(each)) {
+                Stamp now = files.stamp(each.source());
+                if (!now.equals(large.getOrDefault(each, now))
+                        || !files.stamp(each.target()).hasContentOf(now)) {
+                    throw new ShareFiles.InUse(each.source());
+                }
+            }
+        }
+        largeFiles.defer(target, deferred);
+    }
+
+    private boolean isLarge(Transfer transfer) throws IOException {
+        return !VmFiles.isDefinition(transfer.source()) && files.size(transfer.source()) > LARGE_FILE;
+    }
+
+    private boolean isClosed(String file) throws IOException {
+        try {
+            files.probe(file, Tolerance.NOBODY);
+            return true;
+        } catch (ShareFiles.InUse e) {
+            return false;
+        }
     }
 
     /**
@@ -102,8 +132,8 @@ public final class DefinitionCopies {
      */
     public DefinitionPath announceMove(DefinitionPath source, VmSpec vm, long generation, String host, Instant now)
             throws IOException {
-        DefinitionPath target = next(source, generation);
-        List<String> disks = ofCheckpoints(diskFiles(vm));
+        DefinitionPath target = source.next(generation, tags.get());
+        List<String> disks = VmFiles.ofCheckpoints(vmFiles.disks(vm));
         new Origin(source, host, disks, List.of()).write(files, target);
         new Superseded(target, now, disks, false).write(files, source);
         return target;
@@ -111,7 +141,7 @@ public final class DefinitionCopies {
 
     /** Returns the files of a VM's disks, once it is sure that no host runs the VM or merges them. */
     private List<String> idleDisks(VmSpec vm) throws IOException {
-        List<String> all = diskFiles(vm);
+        List<String> all = vmFiles.disks(vm);
         // Nothing says which of its disks a VM shares with others.
         if (!vm.traits().ties().contains(Tie.SHARED_DISK)) {
             for (String file : all) {
@@ -121,108 +151,12 @@ public final class DefinitionCopies {
         return all;
     }
 
-    /** Returns the files that a VM's disks have now, which the record may be too old to name. */
-    List<String> diskFiles(VmSpec vm) throws IOException {
-        Set<String> all = new TreeSet<>();
-        for (String disk :
-                vm.disks().stream().map(DiskSpec::path).filter(Shares::isShared).toList()) {
-            String folder = ShareFiles.folderOf(disk);
-            files.list(folder).stream()
-                    .map(name -> folder + "\\" + name)
-                    .filter(file -> DiskNames.diskOf(file).equals(DiskNames.diskOf(disk)))
-                    .forEach(all::add);
-        }
-        return List.copyOf(all);
-    }
-
-    static List<String> ofCheckpoints(List<String> disks) {
-        return disks.stream().filter(DiskNames::isOfCheckpoint).toList();
-    }
-
-    private static boolean hasCheckpoints(List<String> disks) {
-        return !ofCheckpoints(disks).isEmpty();
-    }
-
-    private void copyUnchanged(DefinitionPath source, DefinitionPath target, boolean hasCheckpoints)
-            throws IOException {
-        Map<String, String> targets = targets(source, target, hasCheckpoints);
-        Map<String, Stamp> before = new LinkedHashMap<>();
-        for (Map.Entry<String, String> each : targets.entrySet()) {
-            before.put(each.getKey(), files.stamp(each.getKey()));
-            files.copy(each.getKey(), each.getValue());
-        }
-        if (!targets(source, target, hasCheckpoints).equals(targets)) {
-            throw new ShareFiles.InUse(source.file());
-        }
-        for (Map.Entry<String, String> each : targets.entrySet()) {
-            Stamp now = files.stamp(each.getKey());
-            if (!now.equals(before.get(each.getKey()))
-                    || !files.stamp(each.getValue()).hasContentOf(now)) {
-                throw new ShareFiles.InUse(each.getKey());
-            }
-        }
-    }
-
-    /** Returns the files to copy, each with its new path. */
-    private Map<String, String> targets(DefinitionPath source, DefinitionPath target, boolean hasCheckpoints)
-            throws IOException {
-        Map<String, String> targets = new LinkedHashMap<>();
-        for (String name : filesOf(source.identifier(), files.list(source.machines()))) {
-            targets.put(source.machines() + "\\" + name, target.machines() + "\\" + name);
-        }
-        if (targets.keySet().stream().noneMatch(source.file()::equalsIgnoreCase)) {
-            throw new NoSuchFileException(source.file());
-        }
-        for (String name : checkpointFiles(source, source.checkpoints(), hasCheckpoints)) {
-            targets.put(source.checkpoints() + "\\" + name, target.checkpoints() + "\\" + name);
-        }
-        return targets;
-    }
-
-    /** Returns those of the names that are the files of a VM or a checkpoint. */
-    static List<String> filesOf(String identifier, List<String> names) {
-        return names.stream()
-                .filter(name -> ENDINGS.stream().anyMatch(ending -> name.equalsIgnoreCase(identifier + "." + ending)))
-                .toList();
-    }
-
-    private static List<String> identifiersAmong(List<String> names) {
-        return names.stream()
-                .filter(name -> name.toLowerCase(Locale.ROOT).endsWith(".vmcx"))
-                .map(name -> name.substring(0, name.lastIndexOf('.')))
-                .toList();
-    }
-
-    private List<String> checkpointsIn(String folder) throws IOException {
-        return identifiersAmong(files.listIfAny(folder));
-    }
-
     /**
-     * Returns the names of a VM's files in a folder of checkpoints, which other VMs may use too. A definition names its
-     * checkpoints, but its format is not public. So if it seems to name none although there are some, all count.
-     */
-    private List<String> checkpointFiles(DefinitionPath definition, String folder, boolean hasCheckpoints)
-            throws IOException {
-        List<String> names = files.listIfAny(folder);
-        List<String> all = identifiersAmong(names);
-        if (all.isEmpty()) {
-            return List.of();
-        }
-        // Without its zeros, text in UTF-16 reads like any other.
-        String text = new String(files.read(definition.file()), StandardCharsets.ISO_8859_1)
-                .replace("\0", "")
-                .toUpperCase(Locale.ROOT);
-        List<String> named = all.stream()
-                .filter(id -> text.contains(id.toUpperCase(Locale.ROOT)))
-                .toList();
-        return (named.isEmpty() && hasCheckpoints ? all : named)
-                .stream().flatMap(id -> filesOf(id, names).stream()).toList();
-    }
-
-    /**
-     * Adds the checkpoints to a copy that the VM keeps in another folder than its definition. Only an import tells of that.
+     * Adds the checkpoints to a complete copy that the VM keeps in another folder than its definition. Only an import
+     * reveals that folder.
      *
      * @return whether there were any
+     * @throws CopyMonitor.CopyRequired if the copy has to be completed again
      */
     public boolean fetchCheckpoints(DefinitionPath copy, String folder) throws IOException {
         Optional<Origin> found = Origin.of(files, copy);
@@ -230,21 +164,40 @@ public final class DefinitionCopies {
             return false;
         }
         Origin origin = found.get();
-        List<String> missing = new ArrayList<>(
-                checkpointFiles(copy, folder, !origin.checkpointDisks().isEmpty()));
-        missing.removeAll(origin.checkpoints().stream()
-                .flatMap(id -> filesOf(id, missing).stream())
-                .toList());
-        for (String name : missing) {
-            // An earlier try may have been cut short.
-            files.delete(copy.checkpoints() + "\\" + name);
-            files.copy(folder + "\\" + name, copy.checkpoints() + "\\" + name);
+        List<Transfer> missing = vmFiles
+                .checkpoints(copy, folder, copy, !origin.checkpointDisks().isEmpty())
+                .stream()
+                .filter(each -> origin.checkpoints().stream().noneMatch(ShareFiles.nameOf(each.source())::startsWith))
+                .toList();
+        if (missing.isEmpty()) {
+            return false;
         }
-        if (!missing.isEmpty()) {
-            new Origin(origin.predecessor(), origin.host(), origin.checkpointDisks(), checkpointsIn(copy.checkpoints()))
-                    .write(files, copy);
+        List<Transfer> deferred = new ArrayList<>();
+        // The next takeover counts a checkpoint as fetched if it finds its definition, so that comes last.
+        List<Transfer> definitions = new ArrayList<>();
+        for (Transfer each : missing) {
+            if (VmFiles.isDefinition(each.source())) {
+                definitions.add(each);
+            } else if (isLarge(each)) {
+                deferred.add(each);
+            } else {
+                copyAgain(each);
+            }
         }
-        return !missing.isEmpty();
+        largeFiles.defer(copy, deferred);
+        for (Transfer each : definitions) {
+            copyAgain(each);
+        }
+        new Origin(origin.predecessor(), origin.host(), origin.checkpointDisks(), vmFiles.checkpointIdentifiers(copy))
+                .write(files, copy);
+        complete(copy, CopyMonitor.FORBID);
+        return true;
+    }
+
+    /** An earlier try may have left the target. */
+    private void copyAgain(Transfer transfer) throws IOException {
+        files.delete(transfer.target());
+        files.copy(transfer.source(), transfer.target());
     }
 
     /** Removes a copy that was broken off. Nobody else knows its folder. */

@@ -10,9 +10,10 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -21,12 +22,12 @@ import java.util.function.Predicate;
  * repeated, by any host. Blocks; thread-safe.
  */
 public final class RetiredDefinitions {
-    private static final String RETIRED = ".retired";
+    static final String RETIRED = ".retired";
 
     /** For so long a person can go back to a definition. */
     private static final Duration KEPT_FOR = Duration.ofDays(7);
 
-    /** Each may be as large as the VM's memory. */
+    /** A definition whose state files were copied may be as large as the VM's memory. */
     private static final int KEPT_MAX = 2;
 
     private final ShareFiles files;
@@ -40,23 +41,39 @@ public final class RetiredDefinitions {
     /** Retires the definitions that this one was copied from. It must be on record. */
     public void retireBefore(DefinitionPath current) throws IOException {
         DefinitionPath later = current;
-        for (int i = 0; i < DefinitionCopies.CHAIN_MAX; i++) {
+        for (int i = 0; i < DefinitionChain.LENGTH_MAX; i++) {
             Optional<Origin> origin = Origin.of(files, later);
             if (origin.isEmpty() || origin.get().predecessor().is(current)) {
                 return;
             }
             DefinitionPath earlier = origin.get().predecessor();
             Optional<Superseded> mark = Superseded.of(files, earlier);
-            putAside(
-                    earlier,
-                    mark.isPresent()
-                            ? mark.get()
-                            : mark(earlier, later, origin.get().checkpointDisks()));
-            if (mark.isPresent()) {
+            // A note that names another successor was written before the VM returned to that definition.
+            if (mark.isPresent() && mark.get().successor().is(later)) {
+                putAside(earlier, mark.get());
                 return;
             }
+            Set<String> disks = new TreeSet<>(origin.get().checkpointDisks());
+            mark.ifPresent(outdated -> disks.addAll(outdated.checkpointDisks()));
+            deleteOutdatedFiles(earlier);
+            putAside(earlier, mark(earlier, later, List.copyOf(disks)));
             later = earlier;
         }
+    }
+
+    /** Deletes the retired files that lie beside a definition which has since become current again. */
+    public void deleteOutdatedFiles(DefinitionPath definition) throws IOException {
+        List<String> names = files.listIfAny(definition.machines());
+        for (String name : VmFiles.filesOf(definition.identifier(), names)) {
+            if (names.stream().anyMatch((name + RETIRED)::equalsIgnoreCase)) {
+                files.delete(definition.machines() + "\\" + name + RETIRED);
+            }
+        }
+    }
+
+    /** Marks a definition as replaced by the current one, with all of the VM's present checkpoints. */
+    public Superseded supersede(DefinitionPath other, DefinitionPath current, VmSpec vm) throws IOException {
+        return mark(other, current, VmFiles.ofCheckpoints(new VmFiles(files).disks(vm)));
     }
 
     private Superseded mark(DefinitionPath earlier, DefinitionPath later, List<String> checkpointDisks)
@@ -73,7 +90,7 @@ public final class RetiredDefinitions {
         }
         List<String> names = files.list(definition.machines());
         try {
-            for (String ending : DefinitionCopies.ENDINGS) {
+            for (String ending : VmFiles.ENDINGS) {
                 String name = definition.identifier() + "." + ending;
                 // A file beside its renamed self is somebody's restore.
                 if (names.stream().noneMatch((name + RETIRED)::equalsIgnoreCase)) {
@@ -105,6 +122,8 @@ public final class RetiredDefinitions {
             throws IOException {
         // Somebody may have gone back to it.
         files.delete(current.beside(Superseded.ENDING));
+        deleteOutdatedFiles(current);
+        FirstStart.DONE.write(files, current);
         retireBefore(current);
         List<DefinitionPath> others = new ArrayList<>(List.of(current.original()));
         files.list(current.copies()).forEach(name -> others.add(current.inCopy(name)));
@@ -134,17 +153,24 @@ public final class RetiredDefinitions {
         if (mark.isPresent() || other.generation().orElse(generation) >= generation) {
             return mark;
         }
-        List<String> disks = DefinitionCopies.ofCheckpoints(new DefinitionCopies(files).diskFiles(vm));
-        return Optional.of(mark(other, current, disks));
+        return Optional.of(supersede(other, current, vm));
+    }
+
+    /** Returns what a host that died in the middle of a copy has left in a folder. */
+    private static List<String> partialCopies(String folder, List<String> names) {
+        return names.stream()
+                .filter(name -> name.endsWith(".partial"))
+                .map(name -> folder + "\\" + name)
+                .toList();
     }
 
     private void delete(DefinitionPath definition, Announcer acts) throws IOException {
         List<String> names = files.list(definition.machines());
-        if (!DefinitionCopies.filesOf(definition.identifier(), names).isEmpty()) {
+        if (!VmFiles.filesOf(definition.identifier(), names).isEmpty()) {
             return; // Somebody has restored it.
         }
         List<String> doomed = new ArrayList<>();
-        for (String ending : DefinitionCopies.ENDINGS) {
+        for (String ending : VmFiles.ENDINGS) {
             names.stream()
                     .filter((definition.identifier() + "." + ending + RETIRED)::equalsIgnoreCase)
                     .forEach(name -> doomed.add(definition.machines() + "\\" + name));
@@ -152,9 +178,12 @@ public final class RetiredDefinitions {
         // The original's folder of checkpoints may have those of other VMs, and a copy may have taken them along.
         List<String> checkpoints = definition.isCopy() ? files.listIfAny(definition.checkpoints()) : List.of();
         checkpoints.stream()
-                .filter(name -> DefinitionCopies.ENDINGS.stream()
-                        .anyMatch(ending -> name.toLowerCase(Locale.ROOT).endsWith("." + ending)))
+                .filter(VmFiles::hasKnownEnding)
                 .forEach(name -> doomed.add(definition.checkpoints() + "\\" + name));
+        if (definition.isCopy()) {
+            doomed.addAll(partialCopies(definition.machines(), names));
+            doomed.addAll(partialCopies(definition.checkpoints(), checkpoints));
+        }
         if (!doomed.isEmpty()) {
             acts.aboutTo(
                     "its earlier definition in " + definition.folder() + " is deleted", Grounds.DEFINITION_REPLACED);

@@ -98,12 +98,9 @@ public final class Registration {
                             + ", and add it with its identifier: drover vm add "
                             + vm.id().argument() + " --hypervisor-id GUID");
         }
-        // The record has to name a definition before it is imported, so only a search may end at another one.
-        List<String> places = places(vm, folders).stream()
-                .map(place -> place.equals(vm.definition()) ? place : latest.apply(place))
-                .toList();
+
         destroyPlanned(vm.id(), vm.hypervisorId());
-        String place = importAnd(vm, places, found -> {
+        String place = importAnd(vm, places(vm, folders), latest, found -> {
             keepInPlace(vm, found);
             mendingNetwork(vm).run();
             repairFiles(vm);
@@ -125,7 +122,7 @@ public final class Registration {
         if (isPlanned.getAsBoolean()) {
             destroyPlanned(vm.id(), vm.hypervisorId());
         }
-        importAnd(vm, List.of(copy.file()), found -> {
+        importAnd(vm, List.of(copy.file()), UnaryOperator.identity(), found -> {
             Runnable mendNetwork = mendingNetwork(vm);
             Supplier<Boolean> mayLackFiles = ReadAhead.of(() -> files.mayLackFiles(vm));
             boolean hasMore = checkpointRoot(vm)
@@ -163,9 +160,9 @@ public final class Registration {
 
     /** Makes a planned VM that is fit to be realized, and returns the place that it was imported from. */
     @CanIgnoreReturnValue
-    private String importAnd(VmSpec vm, List<String> places, Consumer<String> settle) {
+    private String importAnd(VmSpec vm, List<String> places, UnaryOperator<String> latest, Consumer<String> settle) {
         try {
-            String place = importFirst(vm, places);
+            String place = importFirst(vm, places, latest);
             settle.accept(place);
             return place;
         } catch (HypervisorException e) {
@@ -266,12 +263,14 @@ public final class Registration {
     }
 
     /** Imports the VM from the first path that has it and returns that path. */
-    private String importFirst(VmSpec vm, List<String> places) {
+    private String importFirst(VmSpec vm, List<String> places, UnaryOperator<String> latest) {
         HypervisorException last = new HypervisorException(
                 Kind.NO_SUCH_GUEST,
                 "VM '" + vm.id() + "' is not registered on this host, and no place is known where its files could be",
                 "name the folder of VMs in hypervisor.folders");
-        for (String place : places) {
+        for (String candidate : places) {
+            // The record has to name a definition before it is imported, so only a search may end at another one.
+            String place = candidate.equalsIgnoreCase(vm.definition()) ? candidate : latest.apply(candidate);
             try {
                 calls.run(
                         "cannot import VM '" + vm.id() + "' from " + place,
@@ -318,7 +317,6 @@ public final class Registration {
             }
         } catch (HypervisorException e) {
             if (e.remedy().equals(HypervProblem.SAVED_STATE.remedy()) && isCopy(vm)) {
-                // The earlier definition still has that memory.
                 files.discardMemory(vm);
             } else if (e.kind() != Kind.STORAGE_UNREACHABLE || !files.ejectLocalImages(vm)) {
                 throw e;

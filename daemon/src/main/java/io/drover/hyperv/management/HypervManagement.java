@@ -128,8 +128,13 @@ public final class HypervManagement implements HostManagement {
     }
 
     @Override
-    public void retire(VmSpec vm, Announcer acts) {
-        retirement.run(vm, acts);
+    public Takeover.Result locate(VmSpec vm) {
+        return takeovers.locate(vm);
+    }
+
+    @Override
+    public void retire(VmSpec vm, boolean isHostNeeded, Announcer acts) {
+        retirement.run(vm, isHostNeeded, acts);
     }
 
     @Override

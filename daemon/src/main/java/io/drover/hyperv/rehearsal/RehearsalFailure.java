@@ -69,7 +69,7 @@ public final class RehearsalFailure extends RuntimeException {
             case UNREACHABLE,
                     NO_SUCH_GUEST,
                     STORAGE_UNREACHABLE,
-                    STORAGE_AWAY,
+                    STORAGE_AWAY, COPYING,
                     STORAGE_FULL,
                     OUT_OF_MEMORY,
                     NO_SLOT,

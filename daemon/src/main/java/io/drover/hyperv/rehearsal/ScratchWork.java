@@ -213,6 +213,10 @@ final class ScratchWork implements AutoCloseable {
         return failure.kind() == HypervisorException.Kind.STORAGE_LOCKED;
     }
 
+    private static boolean isTemporary(HypervisorException failure) {
+        return isLocked(failure) || failure.kind() == HypervisorException.Kind.COPYING;
+    }
+
     private void takeOverTooEarly(Scratch vm) {
         try {
             copy(vm);
@@ -227,9 +231,9 @@ final class ScratchWork implements AutoCloseable {
 
     private Scratch takeOver(Scratch before) {
         try {
-            Scratch vm = patience.retrying(ScratchWork::isLocked, () -> copy(before));
+            Scratch vm = patience.retrying(ScratchWork::isTemporary, () -> copy(before));
             VmSpec spec = vm.spec(note.folder());
-            patience.repeating(ScratchWork::isLocked, () -> adapter.start(spec));
+            patience.repeating(ScratchWork::isTemporary, () -> adapter.start(spec));
             String found = new Definitions(calls).now(vm.guid()).orElse("an unknown place");
             if (!found.equalsIgnoreCase(spec.definition())) {
                 throw RehearsalFailure.wrong(

@@ -3,10 +3,7 @@ package io.drover.hyperv.takeover;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.MoveSettings;
-import io.drover.hyperv.files.DiskNames;
-import io.drover.hyperv.files.RetiredDefinitions;
-import io.drover.hyperv.files.ShareFiles;
-import io.drover.hyperv.files.Superseded;
+import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.KnownRegistrations;
@@ -17,17 +14,12 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.DefinitionPath;
 import io.drover.model.Grounds;
-import io.drover.model.Shares;
 import io.drover.model.VmSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /** Removes a host's registration of an earlier definition. Nothing else in Drover destroys a VM that it has not made. */
@@ -42,7 +34,8 @@ public final class Retirement {
     private final Definitions definitions;
     private final TakeoverParts parts;
     private final ServiceRestart restart;
-    private final RetiredDefinitions retired;
+    private final FailoverFiles files;
+    private final CopyQueue<RetirementFindings> copies = new CopyQueue<>(System::nanoTime);
     private final Predicate<String> isRole;
 
     /** Takes a test of whether the VM with an identifier is a role of the host's Windows cluster. */
@@ -58,12 +51,12 @@ public final class Retirement {
         this.definitions = definitions;
         this.parts = parts;
         this.restart = restart;
-        this.retired = new RetiredDefinitions(parts.files(), parts.clock());
+        this.files = parts.failoverFiles();
         this.isRole = isRole;
     }
 
     /** See {@link io.drover.hypervisor.HostManagement#retire}. */
-    public void run(VmSpec vm, Announcer acts) {
+    public void run(VmSpec vm, boolean isHostNeeded, Announcer acts) {
         String guid = vm.hypervisorId().toUpperCase(Locale.ROOT);
         Optional<SystemFacts> here = inventory.one(guid);
         if (here.isEmpty()) {
@@ -77,51 +70,39 @@ public final class Retirement {
         }
         DefinitionPath old = DefinitionPath.of(path).orElseThrow();
         try {
-            RetirementFindings found = examine(vm, here.get(), old);
+            RetirementFindings found = examine(vm, describe(vm, here.get(), old, isHostNeeded));
             if (found.awaitsRenaming()) {
                 restart.renameHeldDefinitions();
-                found = examine(vm, inventory.one(guid).orElse(here.get()), old);
+                found = examine(vm, describe(vm, inventory.one(guid).orElse(here.get()), old, isHostNeeded));
             }
-            found.hindrance().ifPresent(hindrance -> {
-                throw new HypervisorException(Kind.REFUSED, hindrance.why(), hindrance.remedy());
-            });
+            found.requireRemovable();
             acts.aboutTo("its stale registration is removed", Grounds.REGISTRATION_RETIRED);
             destroy(vm, guid);
-            retired.putAside(old, found.mark().orElseThrow());
+            files.renameIfReplaced(old);
         } catch (IOException e) {
             throw ShareFailures.exception(e);
         }
     }
 
-    private RetirementFindings examine(VmSpec vm, SystemFacts here, DefinitionPath old) throws IOException {
-        ShareFiles files = parts.files();
-        DefinitionPath current = DefinitionPath.of(vm.definition()).orElseThrow();
-        boolean hasSuccessor = files.has(current.file());
-        if (hasSuccessor && !here.hasMemory()) {
-            // The new owner may have died before it could.
-            retired.retireBefore(current);
+    private RetirementFindings examine(VmSpec vm, StaleRegistration stale) {
+        if (stale.isHostNeeded()) {
+            // This may take a long copy, after which its findings are too old to use.
+            var unused = copies.run(vm, 0, monitor -> files.examine(vm, stale, monitor));
         }
-        Optional<Superseded> mark = Superseded.of(files, old);
-        Set<String> named = new TreeSet<>(String.CASE_INSENSITIVE_ORDER);
-        mark.ifPresent(found -> named.addAll(found.checkpointDisks()));
-        MoveSettings.disks(calls.settings("Msvm_StorageAllocationSettingData", here.guid())).stream()
-                .map(MoveSettings::file)
-                .filter(DiskNames::isOfCheckpoint)
-                .forEach(named::add);
-        List<String> existing = new ArrayList<>();
-        for (String disk : named) {
-            if (!Shares.isShared(disk) || files.has(disk)) {
-                existing.add(disk);
-            }
-        }
-        return new RetirementFindings(
-                here,
-                isRole.test(here.guid()),
-                mark,
-                files.has(old.file()),
-                hasSuccessor,
-                existing,
-                parts.rehearsed().apply(vm) == Rehearsed.CHECKPOINTS);
+        return files.examine(vm, stale, CopyMonitor.FORBID);
+    }
+
+    private StaleRegistration describe(VmSpec vm, SystemFacts here, DefinitionPath old, boolean isHostNeeded) {
+        return new StaleRegistration(
+                old,
+                MoveSettings.disks(calls.settings("Msvm_StorageAllocationSettingData", here.guid())).stream()
+                        .map(MoveSettings::file)
+                        .toList(),
+                here.hasMemory() || here.isPassing() || !here.busyWith().isEmpty(),
+                here.isReplica() || isRole.test(here.guid()),
+                here.isStorageLost(),
+                parts.rehearsed().apply(vm) == Rehearsed.CHECKPOINTS,
+                isHostNeeded);
     }
 
     /** Does not turn a saved VM off first, because that would merge an automatic checkpoint. */

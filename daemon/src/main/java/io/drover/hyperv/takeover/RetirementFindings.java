@@ -1,8 +1,9 @@
 package io.drover.hyperv.takeover;
 
+import io.drover.hyperv.files.FirstStart;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.files.Superseded;
-import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hypervisor.HypervisorException;
 import java.util.List;
 import java.util.Optional;
 
@@ -10,40 +11,50 @@ import java.util.Optional;
  * What decides whether a registration may be removed. Hyper-V then deletes its files and merges its checkpoints, from a
  * definition that it may have cached. Locks are no protection, because a merge may come much later. Pure.
  *
- * @param isRole whether the host's Windows cluster has it
  * @param mark what lies beside its definition
  * @param hasFiles whether its definition is still there
- * @param hasSuccessor whether the definition on record is there
+ * @param successor whether the VM has started from the definition on record; empty if that is missing
  * @param checkpointDisks those that it could merge, and that still exist
- * @param isRehearsed whether this host has shown that it merges nothing of a registration whose files are gone
  */
-record RetirementFindings(
-        SystemFacts system,
-        boolean isRole,
+public record RetirementFindings(
+        StaleRegistration stale,
         Optional<Superseded> mark,
         boolean hasFiles,
-        boolean hasSuccessor,
-        List<String> checkpointDisks,
-        boolean isRehearsed) {
+        Optional<FirstStart> successor,
+        List<String> checkpointDisks) {
 
     /** Why a registration stays, and what a person can do about that. */
-    record Hindrance(String why, String remedy) {}
+    private record Hindrance(String why, String remedy) {}
 
-    /** Returns empty if it may be removed. */
-    Optional<Hindrance> hindrance() {
-        if (system.hasMemory() || system.isPassing() || !system.busyWith().isEmpty()) {
+    /** Throws a {@link HypervisorException} with the reason if the registration has to stay. */
+    public void requireRemovable() {
+        hindrance().ifPresent(hindrance -> {
+            throw new HypervisorException(HypervisorException.Kind.REFUSED, hindrance.why(), hindrance.remedy());
+        });
+    }
+
+    private Optional<Hindrance> hindrance() {
+        if (stale.isBusy()) {
             return hindrance("Hyper-V is busy with it", "");
-        } else if (system.isReplica() || isRole) {
+        } else if (stale.isManagedElsewhere()) {
             return hindrance("it is a replica, or a role of a Windows cluster", "remove that first");
-        } else if (!hasSuccessor) {
+        } else if (successor.isEmpty()) {
             return hindrance("the definition on record is missing, so this may be the only one", "find the VM's files");
         } else if (mark.isEmpty()) {
             return hindrance("nothing beside its definition says that it has been replaced", "");
         } else if (hasFiles && mark.get().areFilesGone()) {
-            return hindrance("somebody has restored its files", "remove it by hand if it is not needed");
+            return hindrance(
+                    "somebody has restored its files", "see \"Restore a VM after a failover\" in docs/recovery.md");
+        } else if (successor.get() == FirstStart.REFUSED) {
+            return hindrance(
+                    "the VM cannot start from its new folder",
+                    "see \"Go back to the previous definition\" in docs/recovery.md");
+        } else if (successor.get() == FirstStart.AWAITED && !stale.isHostNeeded()) {
+            // If no other host starts the VM, this one has to, and its registration would prevent that.
+            return hindrance("the VM has not yet started from its new folder", "");
         }
-        boolean isCutOff = !hasFiles && system.isStorageLost();
-        if (checkpointDisks.isEmpty() || (isRehearsed && isCutOff)) {
+        boolean isCutOff = !hasFiles && stale.isCritical();
+        if (checkpointDisks.isEmpty() || (stale.isRehearsed() && isCutOff)) {
             return Optional.empty();
         }
         String names = String.join(
@@ -56,9 +67,9 @@ record RetirementFindings(
     /** Returns whether it could be removed if only its files were gone. */
     boolean awaitsRenaming() {
         return hindrance().isPresent()
-                && isRehearsed
+                && stale.isRehearsed()
                 && hasFiles
-                && new RetirementFindings(system, isRole, mark, true, hasSuccessor, List.of(), true)
+                && new RetirementFindings(stale, mark, true, successor, List.of())
                         .hindrance()
                         .isEmpty();
     }

@@ -1,9 +1,6 @@
 package io.drover.hyperv.takeover;
 
 import io.drover.hyperv.calls.HostCalls;
-import io.drover.hyperv.files.DefinitionCopies;
-import io.drover.hyperv.files.RetiredDefinitions;
-import io.drover.hyperv.files.Superseded;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.VmmsService;
@@ -12,7 +9,6 @@ import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
@@ -65,24 +61,13 @@ public final class ServiceRestart {
             if (service.askToStop() == HostCalls.DONE) {
                 await("stopping the service vmms", service::isStopped);
                 for (SystemFacts vm : all) {
-                    Optional<DefinitionPath> own =
-                            DefinitionPath.of(parts.known().definitionOf(vm.guid()));
-                    if (own.isPresent()) {
-                        renameIfReplaced(own.get());
-                    }
+                    DefinitionPath.of(parts.known().definitionOf(vm.guid()))
+                            .ifPresent(parts.failoverFiles()::renameIfReplaced);
                 }
             }
         } finally {
             await("starting the service vmms", service::start);
             parts.known().serviceMayBeStopped(false);
-        }
-    }
-
-    private void renameIfReplaced(DefinitionPath definition) throws IOException {
-        Optional<Superseded> mark = Superseded.of(parts.files(), definition);
-        if (mark.isPresent()
-                && !new DefinitionCopies(parts.files()).latest(definition).is(definition)) {
-            new RetiredDefinitions(parts.files(), parts.clock()).putAside(definition, mark.get());
         }
     }
 

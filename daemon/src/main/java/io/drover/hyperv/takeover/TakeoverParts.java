@@ -8,6 +8,7 @@ import io.drover.model.VmSpec;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.UUID;
 import java.util.function.Function;
 
 /**
@@ -21,6 +22,7 @@ public record TakeoverParts(
         KnownRegistrations known,
         Function<VmSpec, Rehearsed> rehearsed,
         InstantSource clock) {
+    private static final int TAG_LENGTH = 6;
 
     /**
      * Returns the parts of an agent.
@@ -32,6 +34,12 @@ public record TakeoverParts(
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
         return new TakeoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.NEVER, clock);
+    }
+
+    /** Returns the file operations on these shares, with random folder names. */
+    FailoverFiles failoverFiles() {
+        return new FailoverFiles(
+                files, clock, () -> UUID.randomUUID().toString().substring(0, TAG_LENGTH));
     }
 
     public TakeoverParts with(Function<VmSpec, Rehearsed> results) {

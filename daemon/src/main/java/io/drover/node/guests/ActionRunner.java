@@ -261,7 +261,9 @@ final class ActionRunner {
             case RECOVERY_ABANDON -> moves.abandonSending(vm);
             case HAND_OVER -> moves.handOver(decision.spec(), call.target().orElseThrow());
             case TAKE_OVER -> management().takeOver(call.takeover().orElseThrow());
-            case RETIRE -> irreversible.retire(management(), decision.spec(), permit);
+            case LOCATE -> management().locate(decision.spec());
+            case RETIRE -> irreversible.retire(management(), decision.spec(), false, permit);
+            case RETIRE_TO_START -> irreversible.retire(management(), decision.spec(), true, permit);
             case SEPARATE -> management().separate(decision.spec(), decision.generation());
             case TIDY -> irreversible.tidy(management(), decision.spec(), decision.generation(), permit);
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM -> {
@@ -313,6 +315,7 @@ final class ActionRunner {
                 case STORAGE_UNREACHABLE -> isOnShare.test(vm) ? FailureKind.STORAGE_AWAY : FailureKind.OTHER;
                 case STORAGE_FULL -> FailureKind.STORAGE_FULL;
                 case IMPORT_FAILED -> FailureKind.IMPORT_FAILED;
+                case COPYING -> FailureKind.COPYING;
                 case UNREACHABLE -> FailureKind.HOST_SILENT;
                 case OUT_OF_MEMORY -> FailureKind.NO_MEMORY;
                 case NO_SUCH_GUEST, REFUSED, NO_SLOT, TIMEOUT, FAILED -> FailureKind.OTHER;

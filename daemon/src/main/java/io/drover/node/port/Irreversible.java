@@ -102,8 +102,8 @@ public final class Irreversible implements ScratchRemovals {
     }
 
     /** See {@link HostManagement#retire}. */
-    public CompletionStage<Void> retire(Management host, VmSpec vm, Permit permit) {
-        return host.retire(vm, announcer(vm.id(), permit));
+    public CompletionStage<Void> retire(Management host, VmSpec vm, boolean isHostNeeded, Permit permit) {
+        return host.retire(vm, isHostNeeded, announcer(vm.id(), permit));
     }
 
     /** See {@link HostManagement#tidy}. */
@@ -125,7 +125,7 @@ public final class Irreversible implements ScratchRemovals {
 
     @Override
     public void retireScratch(HostManagement host, VmSpec vm) {
-        host.retire(vm, (act, grounds) -> aboutToRemove(vm.id().value(), act));
+        host.retire(vm, false, (act, grounds) -> aboutToRemove(vm.id().value(), act));
     }
 
     /** See {@link HostManagement#removeRole}. Blocks. */

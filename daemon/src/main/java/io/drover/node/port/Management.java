@@ -20,7 +20,9 @@ public interface Management {
     /** If the disks are locked, this also asks for them, as {@link Guests#start} does. */
     CompletionStage<Takeover.Result> takeOver(Takeover request);
 
-    CompletionStage<Void> retire(VmSpec vm, Announcer acts);
+    CompletionStage<Takeover.Result> locate(VmSpec vm);
+
+    CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts);
 
     CompletionStage<Void> separate(VmSpec vm, long generation);
 

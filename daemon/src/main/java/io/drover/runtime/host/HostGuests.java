@@ -256,12 +256,17 @@ public final class HostGuests implements Guests, GuestMoves {
 
         @Override
         public CompletionStage<Takeover.Result> takeOver(Takeover request) {
-            return workers.call(() -> disks.wanting(request.vm(), () -> host.takeOver(request)));
+            return checks.call(() -> disks.wanting(request.vm(), () -> host.takeOver(request)));
         }
 
         @Override
-        public CompletionStage<Void> retire(VmSpec vm, Announcer acts) {
-            return call(() -> host.retire(vm, acts));
+        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
+            return checks.call(() -> host.locate(vm));
+        }
+
+        @Override
+        public CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts) {
+            return call(() -> host.retire(vm, isHostNeeded, acts));
         }
 
         @Override

@@ -207,7 +207,7 @@ final class ArbitraryEvents {
             return new NodeEvent.Tick();
         }
         return switch (asked.call().kind()) {
-            case TAKE_OVER, RETIRE, SEPARATE, TIDY, CLOSE_HANDLES -> new NodeEvent.Tick();
+            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY, CLOSE_HANDLES -> new NodeEvent.Tick();
             case TRY_DISKS -> outcome(asked.vm(), asked.id(), GuestState.RUNNING);
             case RECOVERY_ABANDON -> outcome(asked.vm(), asked.id(), GuestState.PAUSED);
             default -> outcome(asked.vm(), asked.id(), asked.call().result().orElse(null));

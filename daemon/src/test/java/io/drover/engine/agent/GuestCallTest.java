@@ -28,6 +28,8 @@ class GuestCallTest {
                 "RECOVERY_RESUME",
                 "TAKE_OVER",
                 "RETIRE",
+                "RETIRE_TO_START",
+                "LOCATE",
                 "SEPARATE",
                 "TIDY",
                 "CLOSE_HANDLES"

@@ -1,0 +1,67 @@
+package io.drover.engine.agent;
+
+import io.drover.model.DefinitionPath;
+import io.drover.model.FailoverPolicy;
+import io.drover.model.GuestState;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+import java.util.Optional;
+
+/**
+ * Corrects a record that names a failover's folder which no longer exists, because somebody has restored a backup or
+ * rolled the share back. A host without a registration notices that in its takeover. These rules are for the VM's last
+ * owner, which has a registration and may be the only host.
+ */
+final class LostDefinitions {
+    private final CoreState core;
+
+    LostDefinitions(CoreState core) {
+        this.core = core;
+    }
+
+    /** Returns the search for the definition or the write of its result, or empty if the usual rules apply. */
+    Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+        if (!isInDoubt(vm, seen)) {
+            vm.stay().foundDefinition = "";
+            return Optional.empty();
+        }
+        VmRecord record = seen.record();
+        String recorded = record.spec().definition();
+        String found = vm.stay().foundDefinition;
+        if (!found.isEmpty() && vm.stay().searchedDefinition.equals(recorded)) {
+            // An owner's registration is now stale, so the VM has to be placed again.
+            VmRecord released = core.isPlacedHere(seen) ? record.stopped(core.self) : record;
+            return Optional.of(new Duty.Store(
+                    released.withSpec(record.spec().withDefinition(found)),
+                    "uses the definition " + found + ", because " + recorded + " no longer exists"));
+        } else if (core.now.isBefore(vm.stay().searches.dueAt())) {
+            return Optional.empty();
+        }
+        vm.stay().searchedDefinition = recorded;
+        vm.stay().foundDefinition = "";
+        return Optional.of(GuestCall.of(GuestCall.Kind.LOCATE));
+    }
+
+    /** Returns whether this node may write the record, and has another definition or cannot start the recorded one. */
+    private boolean isInDoubt(TrackedVm vm, SeenVm seen) {
+        VmRecord record = seen.record();
+        boolean isLastOwner = record.phase().equals(new Phase.Stopped(Optional.of(core.self)));
+        boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
+        boolean hasFailedToStart = isLastOwner
+                ? record.failed()
+                : core.isPlacedHere(seen) && !vm.stay().trouble.isEmpty();
+        return ((isLastOwner && vm.identity.hasRetired()) || (isRegistered && hasFailedToStart))
+                && core.copiesDefinitions()
+                && core.lease.mayBegin()
+                && core.settings.failover().mode() != FailoverPolicy.Mode.SAFE_MODE
+                && !vm.hasSession
+                && DefinitionPath.of(record.spec().definition())
+                        .filter(DefinitionPath::isCopy)
+                        .isPresent();
+    }
+
+    /** Notes the result of a search. */
+    static void located(TrackedVm vm, String definition) {
+        vm.stay().foundDefinition = definition.equalsIgnoreCase(vm.stay().searchedDefinition) ? "" : definition;
+    }
+}
