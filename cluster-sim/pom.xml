@@ -28,6 +28,16 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- These two are the hosts' SMB client and mount for the Samba server. Nothing else loads libfuse. -->
+      <groupId>com.hierynomus</groupId>
+      <artifactId>smbj</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.github.serceman</groupId>
+      <artifactId>jnr-fuse</artifactId>
+      <version>0.5.8</version>
+    </dependency>
+    <dependency>
       <groupId>io.soabase.record-builder</groupId>
       <artifactId>record-builder-core</artifactId>
     </dependency>

@@ -8,6 +8,7 @@ import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.wire.Listeners;
+import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
@@ -25,7 +26,8 @@ import java.util.stream.Collectors;
  * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX]}, {@code POST /delay?ms=N[&host=HOST]}, {@code POST /restart?host=HOST},
  * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did and lost, {@code /calls} how many requests each host had, {@code /effort} what they made it do, {@code /states} since when each VM is in its state, {@code /touches} who
  * changed them, and {@code /roles} where a Windows cluster has its roles. {@link EstateControls} has the other
- * requests.
+ * requests, except those for the share: {@code POST /share/hang[?host=HOST][&on=false]}, and on Samba {@code POST
+ * /share/rate?bytes=N[&host=HOST]} and {@code GET /share}, which counts bytes.
  */
 final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;
@@ -44,6 +46,8 @@ final class ControlEndpoint implements AutoCloseable {
             this::effort,
             "/states",
             this::states,
+            "/share",
+            this::shareTraffic,
             "/vms",
             this::vms));
 
@@ -121,6 +125,11 @@ final class ControlEndpoint implements AutoCloseable {
             case "/fail-next" -> failNext(query, host);
             case "/delay" ->
                 named(host).forEach(each -> hosts.delay(each, Duration.ofMillis(Long.parseLong(query.text("ms")))));
+            case "/share/hang" ->
+                named(host)
+                        .forEach(each -> hosts.hangShare(each, query.flag("on").orElse(true)));
+            case "/share/rate" ->
+                named(host).forEach(each -> samba().host(each).setRate(Long.parseLong(query.text("bytes"))));
             case "/restart" -> hosts.restartService(host);
             case "/power-off" -> hosts.powerOff(host);
             case "/power-on" -> hosts.powerOn(host);
@@ -132,13 +141,23 @@ final class ControlEndpoint implements AutoCloseable {
     private void changeEstate(String path, ControlQuery query) {
         Consumer<ControlQuery> request = estate.get(path);
         if (request == null) {
-            throw new IllegalArgumentException(
-                    path + " (expected: /misbehave, /fail-next, /delay, /restart, /power-off, /power-on, "
-                            + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
+            throw new IllegalArgumentException(path
+                    + " (expected: /misbehave, /fail-next, /delay, /restart, /power-off, /power-on, /share/hang, /share/rate, "
+                    + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
         }
         synchronized (hosts.site().lock()) {
             request.accept(query);
         }
+    }
+
+    private SambaServer samba() {
+        return hosts.samba().orElseThrow(() -> new IllegalArgumentException("the hosts were started without --samba"));
+    }
+
+    private String shareTraffic() {
+        return samba().hosts().stream()
+                .map(each -> each.name() + " read " + each.bytesRead() + " written " + each.bytesWritten() + "\n")
+                .collect(Collectors.joining());
     }
 
     private String touches() {

@@ -5,6 +5,7 @@ import io.drover.sim.hyperv.host.FileServer;
 import io.drover.sim.hyperv.host.HostShape;
 import io.drover.sim.hyperv.host.ManualTimeline;
 import io.drover.sim.hyperv.host.MigrationLink;
+import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RealTimeline;
 import io.drover.sim.hyperv.host.Site;
 import io.drover.sim.hyperv.host.Timeline;
@@ -22,12 +23,16 @@ import io.drover.sim.hyperv.wire.CertificateAuthentication;
 import io.drover.sim.hyperv.wire.HttpEndpoint;
 import io.drover.sim.hyperv.wire.KerberosAuthentication;
 import io.drover.sim.hyperv.wire.WsmanService;
+import io.drover.sim.samba.SambaHost;
+import io.drover.sim.samba.SambaServer;
+import io.drover.sim.samba.SambaSettings;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -98,6 +103,9 @@ public final class EmulatedHosts implements AutoCloseable {
     public static EmulatedHosts start(EmulatedHostsSettings settings) throws IOException {
         EmulatedHosts hosts = new EmulatedHosts(settings);
         try {
+            if (settings.samba().isPresent()) {
+                hosts.startSamba(settings.samba().get());
+            }
             for (int i = 1; i <= settings.hosts(); i++) {
                 hosts.add(i);
             }
@@ -116,6 +124,25 @@ public final class EmulatedHosts implements AutoCloseable {
             hosts.close();
             throw e;
         }
+    }
+
+    private void startSamba(SambaSettings server) throws IOException {
+        Path share = site.storage().resolve("HV1", SHARE);
+        site.storage()
+                .useSamba(
+                        SambaServer.start(settings.directory().resolve("samba"), share, settings.hosts(), server),
+                        share);
+        // Only Samba decides when a silent host loses its handles.
+        site.fileServer().keepHandles(ChronoUnit.YEARS.getDuration());
+    }
+
+    /** Returns the real file server, if the settings ask for one. */
+    public Optional<SambaServer> samba() {
+        return site.storage().samba();
+    }
+
+    private Optional<SambaHost> onSamba(EmulatedHost host) {
+        return samba().map(server -> server.host(host.hostName()));
     }
 
     private List<String> names() {
@@ -288,8 +315,27 @@ public final class EmulatedHosts implements AutoCloseable {
     public void misbehave(String name, Misbehaviour which, boolean isOn) {
         EmulatedHost host = host(name);
         synchronized (lock) {
+            if (which == Misbehaviour.STORAGE_GONE) {
+                onSamba(host).ifPresent(client -> client.setHanging(isOn));
+            }
             host.misbehaviours().set(which, isOn);
             host.follow();
+        }
+    }
+
+    /** Cuts a host off from its storage, or reconnects it. Its guests pause and resume by themselves, as on Hyper-V. */
+    public void hangShare(String name, boolean isHanging) {
+        EmulatedHost host = host(name);
+        synchronized (lock) {
+            misbehave(name, Misbehaviour.STORAGE_GONE, isHanging);
+            for (Vm vm : host.vms()) {
+                OtherHands hands = new OtherHands(host, vm);
+                if (isHanging) {
+                    hands.stallStorage();
+                } else {
+                    hands.returnStorage();
+                }
+            }
         }
     }
 
@@ -318,7 +364,10 @@ public final class EmulatedHosts implements AutoCloseable {
         if (old != null) {
             old.close();
         }
-        host.powerOff();
+        synchronized (lock) {
+            onSamba(host).ifPresent(SambaHost::powerOff);
+            host.powerOff();
+        }
     }
 
     /** Powers a host back on. It listens on the same port as before. */
@@ -326,8 +375,9 @@ public final class EmulatedHosts implements AutoCloseable {
         EmulatedHost host = host(name);
         synchronized (lock) {
             service(host.hostName()).restart();
+            onSamba(host).ifPresent(SambaHost::powerOn);
+            host.powerOn();
         }
-        host.powerOn();
         listen(host.hostName());
     }
 
@@ -339,5 +389,6 @@ public final class EmulatedHosts implements AutoCloseable {
             fileServerEndpoint.close();
         }
         timeline.close();
+        samba().ifPresent(SambaServer::close);
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv;
 
+import io.drover.sim.samba.SambaSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -21,6 +22,7 @@ import java.util.Optional;
  * @param isManual whether time stands still until a test advances it
  * @param speed emulated seconds per real second, unless time is manual
  * @param tickEvery how often guests write to their disks
+ * @param samba serves {@link EmulatedHosts#SHARE} with a real Samba; empty for a plain folder
  */
 @RecordBuilder
 public record EmulatedHostsSettings(
@@ -35,7 +37,8 @@ public record EmulatedHostsSettings(
         boolean hasNewerProperties,
         boolean isManual,
         double speed,
-        Duration tickEvery) {
+        Duration tickEvery,
+        Optional<SambaSettings> samba) {
     private static final List<String> LANGUAGES = List.of("en-US", "ja-JP");
 
     public EmulatedHostsSettings {
@@ -71,7 +74,8 @@ public record EmulatedHostsSettings(
                 false,
                 false,
                 1,
-                Duration.ofMillis(100));
+                Duration.ofMillis(100),
+                Optional.empty());
     }
 
     /** Returns a copy with this many hosts and VMs. */
@@ -87,6 +91,11 @@ public record EmulatedHostsSettings(
     /** Returns a copy whose clock the test advances. */
     public EmulatedHostsSettings manual() {
         return copy().isManual(true).build();
+    }
+
+    /** Returns a copy whose share is on a real Samba server. */
+    public EmulatedHostsSettings onSamba(SambaSettings server) {
+        return copy().samba(Optional.of(server)).build();
     }
 
     /** Returns a copy with a faster clock. */

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.samba.SambaServer;
+import io.drover.sim.samba.SambaSettings;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
@@ -117,6 +120,14 @@ public final class HypervHostsCommand implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private Output output;
 
+    @Option(
+            names = "--samba",
+            paramLabel = "MODE",
+            defaultValue = "${env:DROVER_SIM_SAMBA:-off}",
+            description = "Serve the share with a real Samba, which needs root: leases, no-leases or off. Default:"
+                    + " DROVER_SIM_SAMBA, or off.")
+    private String samba = "off";
+
     /** Names of misbehaviours, for help and completion. */
     static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1;
@@ -187,7 +198,34 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 hasNewerProperties,
                 false,
                 speed,
-                TICK_MIN.plusMillis(vms));
+                TICK_MIN.plusMillis(vms),
+                sambaSettings());
+    }
+
+    private Optional<SambaSettings> sambaSettings() {
+        return switch (samba) {
+            case "off" -> Optional.empty();
+            case "leases" -> Optional.of(SambaSettings.DEFAULT);
+            case "no-leases" -> Optional.of(SambaSettings.DEFAULT.withLeases(false));
+            default ->
+                throw new IllegalArgumentException("samba: '" + samba + "' (expected: leases, no-leases or off)");
+        };
+    }
+
+    private static Map<String, Object> describe(SambaServer server) {
+        Map<String, String> addresses = new LinkedHashMap<>();
+        server.hosts().forEach(host -> addresses.put(host.name().toLowerCase(Locale.ROOT), host.serverAddress()));
+        return new TreeMap<>(Map.of(
+                "addresses",
+                addresses,
+                "domain",
+                SambaServer.DOMAIN,
+                "admin",
+                SambaServer.ADMIN,
+                "user",
+                SambaServer.USER,
+                "password",
+                SambaServer.PASSWORD));
     }
 
     private static Map<String, Map<String, String>> mounts(EmulatedHosts running) {
@@ -209,6 +247,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                         each.toLowerCase(Locale.ROOT), running.endpoint(each).toString()));
         all.put("hosts", addresses);
         all.put("mounts", mounts(running));
+        running.samba().ifPresent(server -> all.put("samba", describe(server)));
         all.put("control", control.address().toString());
         all.put("fileServer", running.fileServerEndpoint().toString());
         all.put("storage", running.storage().toAbsolutePath().toString());

@@ -16,6 +16,7 @@ import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WatchOperationRequest;
+import io.drover.sim.os.Shell;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;

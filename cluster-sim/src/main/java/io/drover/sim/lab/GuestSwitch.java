@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import io.drover.sim.os.Shell;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.stream.IntStream;

@@ -10,10 +10,8 @@ import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.host.VmTemplate;
-import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.scenario.Act;
 import java.util.Comparator;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -84,7 +82,7 @@ final class HypervActs {
         synchronized (hosts.site().lock()) {
             if (act instanceof Act.Storage storage) {
                 Optional.ofNullable(hostOf.get(storage.node().value()))
-                        .ifPresent(host -> storage(hosts.host(host), storage.isUp()));
+                        .ifPresent(host -> hosts.hangShare(host, !storage.isUp()));
             } else if (act instanceof Act.FileServer server) {
                 hosts.site().fileServer().keepHandles(server.keeps());
             } else if (act instanceof Act.GuestCrash crash) {
@@ -97,14 +95,6 @@ final class HypervActs {
                 Act.Outside byHand = (Act.Outside) act;
                 with(byHand.vm(), (host, vm) -> handle(new OtherHands(host, vm), byHand));
             }
-        }
-    }
-
-    /** Hyper-V pauses a guest at its first request that fails, and resumes it by itself. */
-    private void storage(EmulatedHost host, boolean isUp) {
-        hosts.misbehave(host.hostName(), Misbehaviour.STORAGE_GONE, !isUp);
-        for (Vm vm : List.copyOf(host.vms())) {
-            unlessRefused(isUp ? new OtherHands(host, vm)::returnStorage : new OtherHands(host, vm)::stallStorage);
         }
     }
 

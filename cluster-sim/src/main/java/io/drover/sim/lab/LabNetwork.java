@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import io.drover.sim.os.Shell;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

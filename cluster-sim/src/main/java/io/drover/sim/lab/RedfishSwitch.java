@@ -3,6 +3,7 @@ package io.drover.sim.lab;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpsConfigurator;
 import com.sun.net.httpserver.HttpsServer;
+import io.drover.sim.os.Shell;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;

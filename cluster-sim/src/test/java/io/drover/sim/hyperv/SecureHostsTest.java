@@ -73,7 +73,8 @@ class SecureHostsTest {
                 false,
                 false,
                 1,
-                usual.tickEvery());
+                usual.tickEvery(),
+                usual.samba());
         try (EmulatedHosts hosts = EmulatedHosts.start(closed)) {
             String request = Caller.envelope(Caller.TRANSFER + "/Get", Caller.VIRTUALIZATION + "X", Map.of(), "");
             assertThat(new Caller(hosts.endpoint("HV1")).send(request).status()).isEqualTo(401);

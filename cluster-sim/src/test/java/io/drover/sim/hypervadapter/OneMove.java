@@ -37,7 +37,8 @@ final class OneMove {
                 false,
                 false,
                 4,
-                usual.tickEvery());
+                usual.tickEvery(),
+                usual.samba());
     }
 
     /** The VM of a number, as {@link EmulatedHosts#spec} has it. */

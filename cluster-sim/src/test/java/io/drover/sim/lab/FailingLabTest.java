@@ -13,6 +13,7 @@ import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.VmState;
 import io.drover.sim.client.DatabaseClient;
+import io.drover.sim.os.Shell;
 import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.io.OutputStream;

@@ -3,6 +3,7 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.sim.DroverSim;
+import io.drover.sim.os.Shell;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Path;

@@ -1,5 +1,6 @@
 package io.drover.sim.lab;
 
+import io.drover.sim.os.Shell;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -40,7 +40,8 @@ public final class LogSetup extends ContextAwareBase implements Configurator {
             Map.entry("org.apache.zookeeper", Level.WARN),
             Map.entry("org.apache.curator", Level.WARN),
             Map.entry("io.netty", Level.WARN),
-            Map.entry("com.hierynomus", Level.WARN),
+            // It logs several stack traces for each lost connection, which the caller reports anyway.
+            Map.entry("com.hierynomus", Level.OFF),
             Map.entry("io.grpc", Level.WARN),
             Map.entry("io.grpc.netty.shaded", Level.WARN),
             // These log several stack traces per connection attempt, every second while the service is down. The agent

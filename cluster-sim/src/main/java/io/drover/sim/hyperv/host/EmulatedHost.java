@@ -337,6 +337,7 @@ public final class EmulatedHost implements Repository, Methods {
             }
             if (isUp) {
                 vms.values().forEach(definitions::follow);
+                vms.values().forEach(disks::follow);
             }
         }
     }

@@ -72,6 +72,18 @@ final class HeldDisks {
         }
     }
 
+    /** Pauses a guest whose disk Samba has closed, as its next write would fail. */
+    void follow(Vm vm) {
+        if (host.storage().samba().isPresent()
+                && vm.openDisks.stream()
+                        .anyMatch(disk -> !host.handles().holders(disk).contains(host.hostName()))) {
+            lose(vm);
+            if (vm.isExecuting) {
+                vm.become(EnabledState.PAUSED, host.now());
+            }
+        }
+    }
+
     /** Returns whether a guest in memory has its disks, after opening those that it had lost. */
     boolean regain(Vm vm) {
         return !vm.hasLostDisks

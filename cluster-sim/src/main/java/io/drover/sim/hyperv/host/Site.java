@@ -49,7 +49,7 @@ public final class Site {
         if (!isClosed) {
             hosts.forEach(EmulatedHost::tick);
             fileServer.tick();
-            storage.handles().retryLocks();
+            storage.handles().refresh();
             cluster.tick();
             timeline.after(tickEvery, this::tick);
         }

@@ -57,7 +57,11 @@ public final class HostMounts {
     public void show(boolean reaches) {
         isReachable = reaches;
         links.forEach((prefix, link) -> {
-            Path target = reaches ? folder.relativize(storage.resolve(host, prefix + "\\")) : NOWHERE;
+            // A Samba mount hangs or fails by itself.
+            Path target = storage.samba()
+                    .filter(unused -> link.endsWith(USUAL_SERVER))
+                    .map(server -> server.host(host).mount().getParent())
+                    .orElseGet(() -> reaches ? folder.relativize(storage.resolve(host, prefix + "\\")) : NOWHERE);
             if (!target.equals(targets.put(link, target))) {
                 point(link, target);
             }

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv.storage;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -11,16 +12,24 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 
-/** Which host has which file open, and what it leaves to others. Thread-safe. */
+/**
+ * Which host has which file open, and what it leaves to others. On Samba each hold is also an SMB handle, and the server
+ * decides whether a file is free. Thread-safe.
+ */
 public final class OpenHandles {
     /** One host's hold on one file. */
     public record Hold(Path file, String host) {}
 
     private final Map<Path, HeldFile> files = new HashMap<>();
     private final Set<Path> unshown = new HashSet<>();
+    private final Map<String, SambaHandles> onSamba = new HashMap<>();
     private boolean isEnded;
 
     OpenHandles() {}
+
+    synchronized void connect(SambaServer server, Path share) {
+        server.hosts().forEach(host -> onSamba.put(host.name(), new SambaHandles(host, share)));
+    }
 
     /** Opens a file, whoever else has it open. Returns false if it does not exist. */
     @CanIgnoreReturnValue
@@ -58,6 +67,7 @@ public final class OpenHandles {
     private void show(Path file) {
         HeldFile held = files.get(file);
         unshown.remove(file);
+        showOnSamba(file, held == null ? Map.of() : held.holders);
         try {
             if (held != null && held.holders.isEmpty()) {
                 files.remove(file);
@@ -70,14 +80,50 @@ public final class OpenHandles {
         }
     }
 
-    /** Takes the locks that another process was in the way of. */
-    public synchronized void retryLocks() {
+    /** Closes before it opens, because the target of a migration gets its handle only after the source's is gone. */
+    private void showOnSamba(Path file, Map<String, Sharing> holders) {
+        onSamba.forEach((host, handles) -> {
+            if (!holders.containsKey(host)) {
+                handles.close(file);
+            }
+        });
+        onSamba.forEach((host, handles) -> {
+            Sharing sharing = holders.get(host);
+            if (sharing != null && !handles.open(file, sharing)) {
+                unshown.add(file);
+            }
+        });
+    }
+
+    /** Has a host try to open a file on Samba. Success shows that the server has closed the other hosts' handles. */
+    @CanIgnoreReturnValue
+    private boolean isRefusedBySamba(String host, Path file) {
+        SambaHandles own = onSamba.get(host);
+        if (own == null || holders(file).contains(host)) {
+            return false;
+        }
+        List<String> granted = onSamba.entrySet().stream()
+                .filter(other -> other.getValue().isGranted(file))
+                .map(Map.Entry::getKey)
+                .toList();
+        Optional<Boolean> isInUse = own.isInUse(file);
+        if (!isInUse.orElse(true)) {
+            granted.forEach(other -> close(other, file));
+        }
+        return isInUse.orElse(false);
+    }
+
+    /** Drops the holds that Samba has closed, and retries the locks and opens that were refused. */
+    public synchronized void refresh() {
+        onSamba.forEach((host, handles) -> handles.closedByServer().forEach(file -> close(host, file)));
         List.copyOf(unshown).forEach(this::show);
     }
 
     /** Closes all files for good. */
     public synchronized void end() {
         isEnded = true;
+        onSamba.values().forEach(SambaHandles::stop);
+        onSamba.clear();
         List.copyOf(files.keySet()).forEach(this::closeAll);
     }
 
@@ -95,12 +141,15 @@ public final class OpenHandles {
     }
 
     /** Returns whether no other host has the file open. */
-    public boolean isFree(String host, Path file) {
-        return holders(file).stream().allMatch(host::equals);
+    public synchronized boolean isFree(String host, Path file) {
+        return !isRefusedBySamba(host, file) && holders(file).stream().allMatch(host::equals);
     }
 
     /** Returns what the other hosts leave to one. */
     public synchronized Sharing sharingFor(String host, Path file) {
+        if (!holders(file).isEmpty()) {
+            isRefusedBySamba(host, file);
+        }
         return inPlace(file).map(held -> held.sharingFor(host)).orElse(Sharing.FREE);
     }
 

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv.storage;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -31,11 +32,22 @@ public final class SharedStorage {
     private final Path root;
     private final OpenHandles handles = new OpenHandles();
     private final Set<String> withVolumes = new TreeSet<>();
+    private volatile Optional<SambaServer> samba = Optional.empty();
 
     /** Creates the root folder if it is missing. */
     public SharedStorage(Path root) {
         this.root = root;
         create(root);
+    }
+
+    /** Has the hosts reach one folder through a Samba server that shares it. Call it before any file is opened. */
+    public void useSamba(SambaServer server, Path share) {
+        samba = Optional.of(server);
+        handles.connect(server, share);
+    }
+
+    public Optional<SambaServer> samba() {
+        return samba;
     }
 
     public Path root() {

@@ -1,4 +1,4 @@
-package io.drover.sim.lab;
+package io.drover.sim.os;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs short system commands. */
-final class Shell {
+public final class Shell {
     private static final int SECONDS_MAX = 30;
 
     private Shell() {}
@@ -17,7 +17,7 @@ final class Shell {
      *
      * @throws IllegalStateException with the output, if the command cannot start or exits non-zero
      */
-    static String run(String... command) {
+    public static String run(String... command) {
         Outcome outcome = outcome(command)
                 .orElseThrow(() -> new IllegalStateException("'" + command[0] + "' cannot be run on this machine"));
         if (outcome.code() != 0) {
@@ -28,12 +28,12 @@ final class Shell {
     }
 
     /** Returns a command's output whatever its exit code; empty if there is no such program. */
-    static String output(String... command) {
+    public static String output(String... command) {
         return outcome(command).map(Outcome::output).orElse("");
     }
 
     /** Returns whether a command starts and exits with 0. */
-    static boolean succeeds(String... command) {
+    public static boolean succeeds(String... command) {
         return outcome(command).filter(outcome -> outcome.code() == 0).isPresent();
     }
 
