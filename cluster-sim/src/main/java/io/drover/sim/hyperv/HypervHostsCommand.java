@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.samba.SambaHost;
 import io.drover.sim.samba.SambaServer;
 import io.drover.sim.samba.SambaSettings;
 import java.io.IOException;
@@ -128,6 +129,13 @@ public final class HypervHostsCommand implements Callable<Integer> {
                     + " DROVER_SIM_SAMBA, or off.")
     private String samba = "off";
 
+    @Option(
+            names = "--samba-unprivileged",
+            defaultValue = "${env:DROVER_SIM_SAMBA_UNPRIVILEGED:-false}",
+            description =
+                    "Give agents a Samba account that may not close handles. Default: DROVER_SIM_SAMBA_UNPRIVILEGED, or false.")
+    private boolean isUnprivileged;
+
     /** Names of misbehaviours, for help and completion. */
     static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1;
@@ -228,6 +236,20 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 SambaServer.PASSWORD));
     }
 
+    /** Writes the password file, and returns each host's {@code hypervisor.smbServers} section. */
+    private Map<String, Object> smbServers(SambaServer server, Path passwordFile) throws IOException {
+        Files.writeString(passwordFile, SambaServer.PASSWORD);
+        Map<String, Object> sections = new LinkedHashMap<>();
+        for (SambaHost host : server.hosts()) {
+            Map<String, String> login = new LinkedHashMap<>();
+            login.put("address", host.serverAddress() + ":445");
+            login.put("user", isUnprivileged ? SambaServer.USER : SambaServer.ADMIN);
+            login.put("passwordFile", passwordFile.toAbsolutePath().toString());
+            sections.put(host.name().toLowerCase(Locale.ROOT), Map.of("fs", login));
+        }
+        return sections;
+    }
+
     private static Map<String, Map<String, String>> mounts(EmulatedHosts running) {
         Map<String, Map<String, String>> all = new LinkedHashMap<>();
         for (String host : running.hostNames()) {
@@ -247,7 +269,12 @@ public final class HypervHostsCommand implements Callable<Integer> {
                         each.toLowerCase(Locale.ROOT), running.endpoint(each).toString()));
         all.put("hosts", addresses);
         all.put("mounts", mounts(running));
-        running.samba().ifPresent(server -> all.put("samba", describe(server)));
+        if (running.samba().isPresent()) {
+            all.put("samba", describe(running.samba().get()));
+            all.put(
+                    "smbServers",
+                    smbServers(running.samba().get(), running.storage().resolveSibling("smb-password")));
+        }
         all.put("control", control.address().toString());
         all.put("fileServer", running.fileServerEndpoint().toString());
         all.put("storage", running.storage().toAbsolutePath().toString());

@@ -28,8 +28,8 @@ final class HypervHosts {
     private static final Duration START_TIMEOUT = Duration.ofSeconds(60);
     private static final long LOOK_AGAIN_NANOS = Duration.ofMillis(100).toNanos();
 
-    /** An emulated host, with the folders of its shares by their Windows paths. */
-    record Host(String address, JsonNode mounts) {
+    /** An emulated host, with the sections of these names for its agent's configuration. Either may be missing. */
+    record Host(String address, JsonNode mounts, JsonNode smbServers) {
         @Override
         public String toString() {
             return address;
@@ -111,7 +111,10 @@ final class HypervHosts {
                 .properties()
                 .forEach(host -> hosts.put(
                         host.getKey(),
-                        new Host(host.getValue().asText(), told.path("mounts").path(host.getKey()))));
+                        new Host(
+                                host.getValue().asText(),
+                                told.path("mounts").path(host.getKey()),
+                                told.path("smbServers").path(host.getKey()))));
         return hosts;
     }
 }

@@ -160,6 +160,9 @@ record LocalPlan(
         if (host.mounts().isObject()) {
             hypervisor.set("mounts", host.mounts());
         }
+        if (host.smbServers().isObject()) {
+            hypervisor.set("smbServers", host.smbServers());
+        }
         hypervisor.put("authentication", "basic");
         hypervisor.put("user", HypervHosts.USER);
         hypervisor.put("passwordFile", directory.resolve("hyperv-password").toString());
