@@ -125,7 +125,9 @@ hypervisor:
   # folders              list of folders to search for VMs left by a dead host, such as '\\fs\vms'
   # switches             maps the switch names that VMs use to this host's virtual switches: {Old: New}
   # fileServers          maps the server names in paths to their WinRM addresses: {fs: fs.corp.example}. Drover has these
-  #                      servers close the files of a host that is proved dead. Default: none, so a failover waits
+  #                      servers close a fenced host's files over WinRM. Default: none, so failover.closeHandles applies
+  # smbServers           only for an agent that does not run on Windows: its accounts for closing those files over SMB,
+  #                      {fs: {address: 'fs.corp.example:445', user: 'CORP\drover', passwordFile: fs.password}}
   # mounts               only for an agent that does not run on Windows: where it finds the shares, {'\\fs\vms': /mnt/vms}
   # liveMigration        settings that 'drover host setup' applies: authentication (kerberos, the default, or credssp),
   #                      performance (compression, the default, tcpip or smb), migrations and storageMigrations (1 to 64

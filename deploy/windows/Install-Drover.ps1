@@ -51,8 +51,12 @@ and of its folder. You must be an administrator of its server. Default: the shar
 Lets the cluster install this host's Windows updates and reboot it, in "drover maintenance start" and in its maintenance
 window. A running agent is restarted, which no VM notices.
 
+.PARAMETER AllowClosingHandles
+Makes the account an administrator of the shares' file servers, so that a failover can close a failed host's files.
+That right allows everything on those servers. Without this switch, -Cluster and -Join ask about it separately.
+
 .PARAMETER Force
-Does not ask.
+Does not ask. It does not imply -AllowClosingHandles.
 
 .PARAMETER ServiceAccount
 The account the agent runs as: a group managed service account (CORP\drover$), or a domain user with -ServicePassword.
@@ -119,6 +123,7 @@ param(
     [ValidatePattern('^[\w.@:\[\]-]+$')] [string] $Join,
     [switch] $Force,
     [switch] $Witness,
+    [switch] $AllowClosingHandles,
     [switch] $WindowsUpdate,
     [ValidatePattern('^[\w.-]+$')] [string] $WitnessHost,
     [ValidatePattern('^[\d.]+/\d+$|^[\da-f:]+/\d+$')] [string[]] $MigrationNetwork = @(),
@@ -130,6 +135,7 @@ $ErrorActionPreference = 'Stop'
 # These files share this script's scope, including its parameters.
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Delegation.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\FileServerRights.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Checks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Network.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Migration.ps1')
@@ -214,6 +220,15 @@ try {
     Set-FirewallRule -Name $firewallRules.Agent -DisplayName 'Drover' -LocalPort $Ports
     # The keys inherit this, so it comes first.
     Protect-DataFolder -Sid $accountSid
+    if (($makesNode -or $AllowClosingHandles) -and $isInDomain -and -not $Witness) {
+        $paths = @(if ($shares.Count -gt 0) { $shares } else { Get-UsedShare })
+        if ($AllowClosingHandles -and $paths.Count -eq 0) {
+            Write-Warning '-AllowClosingHandles granted nothing, because no VM of this host is on a share. Name one with -Share.'
+        }
+        foreach ($server in @($paths | ForEach-Object { $_.Split('\')[2] } | Sort-Object -Unique)) {
+            Grant-HandleClosing -Server $server -Account $ServiceAccount -Sid $accountSid -IsAllowed $AllowClosingHandles.IsPresent -MayAsk (-not $Force)
+        }
+    }
     if ($makesNode) {
         Write-Node
         Disable-Sleep

@@ -6,9 +6,13 @@ automatic start and recovery actions back. Data stays unless -RemoveData is give
 .DESCRIPTION
 The agent's guard outlives the service, and would pause protected VMs. So while any runs here, the script starts the
 service again and removes nothing. Drain the host first (drover node drain), or disarm the cluster (drover disarm).
-The WinRM listener and its certificate, live migration, log and power settings and all rights stay,
+The WinRM listener and its certificate, live migration, log and power settings and most rights stay,
 because other programs may now rely on them.
 Safe to run again. Asks before each step, unless given -Confirm:$false.
+
+.PARAMETER KeepFileServerRights
+Leaves the agents' account an administrator of the file servers on which this host's installation made it one. All hosts
+use that account, so give this switch if others remain in the cluster.
 
 .PARAMETER RemoveData
 Also deletes ProgramData\Drover, which holds the logs, the configuration, the node's promises to its cluster and any
@@ -20,11 +24,12 @@ ZooKeeper data. Use it only after removing the node from its cluster (drover nod
 #Requires -Version 5.1
 #Requires -RunAsAdministrator
 [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
-param([switch] $RemoveData)
+param([switch] $RemoveData, [switch] $KeepFileServerRights)
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
 
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Layout.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\FileServerRights.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Uninstall.Vms.ps1')
@@ -82,6 +87,9 @@ if ($null -ne (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
     Restore-AutomaticAction
 }
 Set-SearchPath -IsWanted $false
+if (-not $KeepFileServerRights) {
+    Revoke-HandleClosing
+}
 if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {
     if (Test-Guard) {
         throw "The guard still watches VMs on this host and needs $dataFolder, so no data was deleted. Move the VMs away or turn them off, then run this script again."

@@ -317,6 +317,35 @@ Test-Case 'a second run removes nothing, and applies new options' {
     Assert-Equal (Get-Rule)[0] 'Drover-Agent True Inbound Allow TCP 8443 10.20.0.0/24 fe80::1-fe80::9 Any'
 }
 
+Test-Case 'the right to close handles is granted only on request, and uninstalling revokes it' {
+    Install @{ Share = '\\fs\vms'; Force = $true }
+    Install @{ Share = '\\fs\vms'; AllowClosingHandles = $true; WhatIf = $true }
+    Assert-Equal $directory.FileServer.Administrators ''
+    Assert-Like (Install @{ Share = '\\fs\vms', '\\nas\more'; AllowClosingHandles = $true }) '*allows everything on fs*run on nas*net sam addmem*'
+    Uninstall @{ WhatIf = $true }
+    Uninstall @{ KeepFileServerRights = $true }
+    Assert-Equal $directory.FileServer.Administrators $machine.Accounts['CORP\drover$']
+    Uninstall
+    Assert-Equal $directory.FileServer.Administrators ''
+}
+
+Test-Case 'the right to close handles stays if somebody else has granted it' {
+    $directory.FileServer.Administrators += $machine.Accounts['CORP\drover$']
+    Install @{ Share = '\\fs\vms'; AllowClosingHandles = $true }
+    Uninstall
+    Assert-Equal $directory.FileServer.Administrators $machine.Accounts['CORP\drover$']
+}
+
+Test-Case 'the right to close handles needs a yes, and is not granted on a domain controller' {
+    $dataFolder = $data
+    . "$package/windows/lib/FileServerRights.ps1"
+    foreach ($case in @('', $true, 3, 0), @('y', $false, 3, 0), @('y', $true, 5, 0), @('y', $true, 3, 1)) {
+        $machine.Answer, $mayAsk, $directory.FileServer.DomainRole, $members = $case
+        Grant-HandleClosing -Server 'fs' -Account 'CORP\drover$' -Sid 'S-1-5-21-1' -MayAsk $mayAsk *>$null
+        Assert-Equal $directory.FileServer.Administrators.Count $members
+    }
+}
+
 Test-Case 'a built-in account gets an empty password' {
     Install @{ ServiceAccount = 'NT AUTHORITY\NetworkService' }
     Assert-Equal ($machine.Logon.StartPassword -ceq '') 'True'

@@ -181,6 +181,11 @@ function Set-Acl([Parameter(Mandatory)] [string] $LiteralPath, [Parameter(Mandat
 
 function Invoke-Command([Parameter(Mandatory)] [string] $ComputerName, [Parameter(Mandatory)] [scriptblock] $ScriptBlock, [object[]] $ArgumentList) {
     if ($ComputerName -ne 'fs') { throw "WinRM cannot connect to $ComputerName." }
+    $fs = $global:directory.FileServer
+    function Get-CimInstance([Parameter(Mandatory)] [ValidateSet('Win32_ComputerSystem')] [string] $ClassName) { $fs }
+    function Get-LocalGroupMember([Parameter(Mandatory)] [string] $SID) { $fs.Administrators | ForEach-Object { @{ SID = $_ } } }
+    function Add-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [string] $Member) { $fs.Administrators += $Member }
+    function Remove-LocalGroupMember([Parameter(Mandatory)] [string] $SID, [string] $Member) { $fs.Administrators = @($fs.Administrators -ne $Member) }
     & $ScriptBlock @ArgumentList
     Sync-Emulator
 }
