@@ -354,6 +354,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
 
     @Override
     public void learn(VmSpec vm) {
+        management.learn(vm);
 
         if (vm.hypervisorId().isEmpty()) {
             guids.remove(vm.id());

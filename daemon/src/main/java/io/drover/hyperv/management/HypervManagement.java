@@ -1,6 +1,7 @@
 package io.drover.hyperv.management;
 
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.files.DiskNames;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
@@ -24,10 +25,15 @@ import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsOrder;
 import io.drover.model.WindowsRole;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** What Hyper-V and Windows offer beyond running VMs. */
 public final class HypervManagement implements HostManagement {
@@ -41,6 +47,7 @@ public final class HypervManagement implements HostManagement {
     private final ServiceRestart restart;
     private final Retirement retirement;
     private final Supplier<List<SystemFacts>> lastPoll;
+    private final Map<String, VmSpec> records = new ConcurrentHashMap<>();
     private final QuietGuests quiet = new QuietGuests(System::nanoTime);
     private volatile Optional<List<String>> switches = Optional.empty();
 
@@ -108,13 +115,33 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public void lookCloser() {
-        surveyor.lookCloser();
+        // A stale registration names disks that another host has open, and reading them would weaken its SMB lease.
+        Set<String> ofOthers = lastPoll.get().stream()
+                .filter(system -> !system.hasMemory())
+                .flatMap(system -> Stream.ofNullable(records.get(system.guid().toUpperCase(Locale.ROOT))))
+                .filter(this::isOfAnotherHost)
+                .flatMap(vm -> vm.disks().stream())
+                .map(disk -> diskKey(disk.path()))
+                .collect(Collectors.toSet());
+        surveyor.lookCloser(disk -> ofOthers.contains(diskKey(disk)));
+    }
+
+    private static String diskKey(String path) {
+        return DiskNames.diskOf(path.toLowerCase(Locale.ROOT));
+    }
+
+    /** Notes a VM's record, which says on which host it was last seen. */
+    public void learn(VmSpec vm) {
+        records.put(vm.hypervisorId().toUpperCase(Locale.ROOT), vm);
+    }
+
+    private boolean isOfAnotherHost(VmSpec vm) {
+        return vm.traits().isKnown() && !vm.traits().host().equalsIgnoreCase(surveyor.computer());
     }
 
     @Override
     public ClosedHandles closeHandles(VmSpec vm, boolean overSmb, BooleanSupplier isPermitted) {
-        boolean isOfAnother = vm.traits().isKnown() && !vm.traits().host().equalsIgnoreCase(surveyor.computer());
-        return isOfAnother ? fileServers.close(vm, overSmb, isPermitted) : ClosedHandles.NONE;
+        return isOfAnotherHost(vm) ? fileServers.close(vm, overSmb, isPermitted) : ClosedHandles.NONE;
     }
 
     @Override

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -63,6 +64,12 @@ final class Lookups<V> {
 
     /** Asks for some of what is missing. After a failure, the last answer stays. */
     void catchUp() {
+        catchUp(key -> false);
+    }
+
+    /** The same, but some keys stay unknown for now. */
+    void catchUp(Predicate<String> isSkipped) {
+        missing.removeIf(isSkipped);
         answers.values().removeIf(answer -> answer.isOlderThan(KEPT));
         for (String key : missing.stream().limit(AT_A_TIME).toList()) {
             missing.remove(key);

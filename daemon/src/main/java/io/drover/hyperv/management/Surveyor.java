@@ -23,6 +23,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -105,8 +106,8 @@ public final class Surveyor {
     }
 
     /** See {@link HostManagement#lookCloser}. */
-    void lookCloser() {
-        parents.catchUp();
+    void lookCloser(Predicate<String> isDiskOfOtherHost) {
+        parents.catchUp(isDiskOfOtherHost);
         sizes.catchUp();
     }
 
