@@ -61,7 +61,11 @@ class RehearsalTest {
 
         stage.rehearse(WITH_RESTARTS);
 
-        assertThat(stage.steps).allMatch(step -> step.verdict() == PASSED);
+        assertThat(stage.stepsThat(FAILED)).isEmpty();
+        assertThat(stage.stepsThat(NOT_TRIED))
+                .as("only a real file server closes handles")
+                .hasSize(2)
+                .allMatch(step -> step.startsWith("closing handles"));
         assertThat(stage.stepsThat(PASSED)).anyMatch(step -> step.matches("takeover on HV2: .*TPM and checkpoints"));
         assertThat(stage.changes()).isEmpty();
         assertThat(stage.hosts.losses()).isEmpty();
@@ -126,7 +130,12 @@ class RehearsalTest {
         assertThat(stage.stepsThat(PASSED))
                 .anyMatch(step -> step.contains("reference points are lost"))
                 .anyMatch(step -> step.contains("share no guardian"));
-        assertThat(stage.stepsThat(NOT_TRIED)).hasSize(2).allMatch(step -> step.contains("--restart-service"));
+        assertThat(stage.stepsThat(NOT_TRIED))
+                .satisfiesExactly(
+                        step -> assertThat(step).contains("HV1", "smbServers"),
+                        step -> assertThat(step).contains("HV2", "smbServers"),
+                        step -> assertThat(step).contains("--restart-service"),
+                        step -> assertThat(step).contains("--restart-service"));
         assertThat(stage.known()).containsOnly(Rehearsed.TAKEOVERS);
     }
 

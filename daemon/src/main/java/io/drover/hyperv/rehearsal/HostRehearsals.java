@@ -119,7 +119,11 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
             HostOffers offers = HostOffers.read(calls);
             results.buildIs(offers.windows());
             return new Readiness(
-                    folder, offers.windows(), List.copyOf(offers.guardians().orElse(Set.of())), results.at(folder));
+                    folder,
+                    offers.windows(),
+                    List.copyOf(offers.guardians().orElse(Set.of())),
+                    results.at(folder),
+                    new ScratchHandles(config, parts).obstacle(folder));
         });
     }
 

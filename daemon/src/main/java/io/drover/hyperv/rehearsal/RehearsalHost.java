@@ -14,8 +14,9 @@ public interface RehearsalHost {
      * @param build its version of Windows
      * @param guardians those whose private keys it has
      * @param known what earlier rehearsals have shown with the folder's share
+     * @param handleObstacle why it cannot close handles on that share over SMB; empty if it can
      */
-    record Readiness(String folder, String build, List<String> guardians, Rehearsed known) {}
+    record Readiness(String folder, String build, List<String> guardians, Rehearsed known, String handleObstacle) {}
 
     /**
      * The answer to an act.

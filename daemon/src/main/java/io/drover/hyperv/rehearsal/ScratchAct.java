@@ -26,6 +26,8 @@ public enum ScratchAct {
     ARRIVE,
     /** Tries a takeover while it runs on the other host, and fails unless that has to wait. */
     TAKE_OVER_TOO_EARLY,
+    /** Has the file server close a handle on a scratch file beside it. It must run on this host. */
+    CLOSE_HANDLE,
     /** Copies its definition and starts it. */
     TAKE_OVER,
     /** Removes the registration of an earlier definition. */

@@ -10,6 +10,7 @@ import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Answer;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.takeover.Rehearsed;
@@ -50,6 +51,7 @@ final class ScratchWork implements AutoCloseable {
     private final ScratchNote note;
     private final Patience patience;
     private final Inventory inventory;
+    private final ScratchHandles handles;
     private final Map<VmId, LiveMigration.Incoming> incoming = new HashMap<>();
 
     /** @param shared the agent's. The rehearsal has an adapter of its own, to which no earlier result applies */
@@ -63,6 +65,7 @@ final class ScratchWork implements AutoCloseable {
         this.adapter = HypervHypervisor.of(config, parts);
         this.management = adapter.management().orElseThrow();
         this.clearing = clearing;
+        this.handles = new ScratchHandles(config, parts);
         this.calls = clearing.calls();
         this.note = clearing.note();
         this.patience = clearing.patience();
@@ -108,6 +111,7 @@ final class ScratchWork implements AutoCloseable {
                         .resume();
             case TAKE_OVER_TOO_EARLY -> takeOverTooEarly(vm);
             case TAKE_OVER -> vm = takeOver(asked);
+            case CLOSE_HANDLE -> handles.closeOne(vm.disk(note.folder()), HostOffers.computer(calls));
             case RETIRE -> retire(spec);
             case DESTROY -> clearing.remove(vm.id(), vm.guid());
             case STOP_SERVICE -> new VmmsControl(calls, note, patience).stop();

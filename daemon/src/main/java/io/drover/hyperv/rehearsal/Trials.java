@@ -26,6 +26,7 @@ public final class Trials {
     private static final String SCRATCH_VM = "scratch VM";
     private static final String MIGRATION = "live migration";
     private static final String TAKEOVER = "takeover";
+    private static final String CLOSE_HANDLES = "closing handles";
     private static final String RETIREMENT = "retirement";
     private static final String WAY_BACK = "way back";
     private static final String DEAD_HOST = "takeover from a dead host";
@@ -187,6 +188,7 @@ public final class Trials {
 
     /** Plays a host that lives, but has lost its lease. */
     private boolean failOver(TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
+        closeHandle(vm, old);
         log.step("pause in time", old.name(), () -> vm.pause(old, plan.pauseLimit()));
         boolean waits = log.step("takeover waits", owner.name(), () -> {
             vm.act(owner, ScratchAct.TAKE_OVER_TOO_EARLY);
@@ -196,6 +198,19 @@ public final class Trials {
             log.skip(TAKEOVER, owner.name(), AFTER_FAILURE);
         }
         return retire(waits && takeOver(vm, old, owner), vm, old, owner);
+    }
+
+    /** The right is optional, so a host without it does not fail. */
+    private void closeHandle(TrialMoves vm, RehearsalHost host) {
+        String obstacle = (host.name().equals(first.name()) ? plan.ofFirst() : plan.ofSecond()).handleObstacle();
+        if (!obstacle.isEmpty()) {
+            log.skip(CLOSE_HANDLES, host.name(), obstacle);
+            return;
+        }
+        log.step(CLOSE_HANDLES, host.name(), () -> {
+            vm.act(host, ScratchAct.CLOSE_HANDLE);
+            return "the file server has closed a scratch file, and lists the VM's disk under the host's account";
+        });
     }
 
     private boolean takeOver(TrialMoves vm, RehearsalHost old, RehearsalHost owner) {

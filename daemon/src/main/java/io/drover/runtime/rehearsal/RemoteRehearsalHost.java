@@ -58,7 +58,8 @@ record RemoteRehearsalHost(String name, Channel channel) implements RehearsalHos
                 answer.getFolder(),
                 answer.getBuild(),
                 answer.getGuardiansList(),
-                RehearsalCodec.fromProto(answer.getKnown()));
+                RehearsalCodec.fromProto(answer.getKnown()),
+                answer.hasHandleObstacle() ? answer.getHandleObstacle() : "its agent is too old for this step");
     }
 
     @Override

@@ -50,6 +50,7 @@ public final class ScratchServer extends ScratchServiceGrpc.ScratchServiceImplBa
             return ExamineHostResponse.newBuilder()
                     .setFolder(found.folder())
                     .setBuild(found.build())
+                    .setHandleObstacle(found.handleObstacle())
                     .addAllGuardians(found.guardians())
                     .setKnown(RehearsalCodec.toProto(found.known()))
                     .build();

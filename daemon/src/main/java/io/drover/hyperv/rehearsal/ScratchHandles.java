@@ -1,0 +1,97 @@
+package io.drover.hyperv.rehearsal;
+
+import io.drover.config.HypervisorConfig;
+import io.drover.hyperv.files.ShareFiles;
+import io.drover.hyperv.smb.ComputerAccounts;
+import io.drover.hyperv.smb.SmbFileServer;
+import io.drover.hyperv.smb.SmbFileServers;
+import io.drover.hyperv.smb.UncPath;
+import io.drover.hyperv.takeover.TakeoverParts;
+import io.drover.model.ClosedHandles;
+import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.StandardOpenOption;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Proves on a scratch file that this agent can close handles over SMB, and that a host's handles can be recognized. */
+final class ScratchHandles {
+    private static final Logger LOG = LoggerFactory.getLogger(ScratchHandles.class);
+
+    private final HypervisorConfig.Hyperv config;
+    private final TakeoverParts parts;
+    private final SmbFileServers servers;
+
+    ScratchHandles(HypervisorConfig.Hyperv config, TakeoverParts parts) {
+        this.config = config;
+        this.parts = parts;
+        this.servers = SmbFileServers.of(config);
+    }
+
+    /** Returns why {@link #closeOne} cannot be tried in a folder; empty if it can. Changes nothing. */
+    String obstacle(String folder) {
+        UncPath path = UncPath.of(folder).orElse(null);
+        if (path == null) {
+            return "the folder is not on an SMB share";
+        }
+        if (config.fileServers().containsKey(path.server())) {
+            return path.server() + " is called over WinRM, because hypervisor.fileServers names it";
+        }
+        return servers.named(path.server())
+                .map(server -> server.access(path.share()).detail())
+                .orElseGet(() -> SmbFileServers.notConfigured(path.server()));
+    }
+
+    /**
+     * Opens a new file beside a disk, and has the server close it.
+     *
+     * @param disk of a scratch VM that runs on this computer. Its handles are only listed
+     */
+    void closeOne(String disk, String computer) throws IOException {
+        String file = ShareFiles.folderOf(disk) + "\\handle-" + UUID.randomUUID() + ".txt";
+        UncPath scratch = UncPath.of(file).orElseThrow();
+        UncPath held = UncPath.of(disk).orElseThrow();
+        Set<String> holders = ConcurrentHashMap.newKeySet();
+        SmbFileServer.Selection onlyScratch = folders -> open -> {
+            String folder = folders.getOrDefault(scratch.share(), "");
+            String path = UncPath.normalize(open.path());
+            if (path.equals(held.onServer(folder))) {
+                holders.add(open.user());
+            }
+            return path.equals(scratch.onServer(folder));
+        };
+        parts.files().write(file, "A scratch file of drover host rehearse.\r\n");
+        FileChannel handle = FileChannel.open(parts.mounts().localPath(file).orElseThrow(), StandardOpenOption.WRITE);
+        ClosedHandles closed;
+        try {
+            closed = servers.named(scratch.server())
+                    .orElseThrow()
+                    .close(Set.of(scratch.share()), onlyScratch, () -> true);
+        } finally {
+            release(handle);
+        }
+        if (!closed.obstacle().isEmpty()) {
+            throw RehearsalFailure.hindered(closed.obstacle());
+        }
+        if (closed.count() == 0) {
+            throw RehearsalFailure.hindered("the file server does not list the open file " + file
+                    + " in its share's folder; use a path without DFS or symbolic links");
+        }
+        if (holders.stream().noneMatch(user -> ComputerAccounts.matches(user, computer))) {
+            throw RehearsalFailure.hindered(
+                    "the file server lists the VM's disk under the accounts " + holders + " (expected: " + computer
+                            + "$); on Samba, do not map the hosts with 'force user' or 'admin users'");
+        }
+    }
+
+    private static void release(FileChannel handle) {
+        try {
+            handle.close();
+        } catch (IOException e) {
+            LOG.debug("the file server has already closed the scratch file", e);
+        }
+    }
+}
