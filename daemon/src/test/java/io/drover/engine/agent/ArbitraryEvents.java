@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.Assignments;
 import io.drover.model.Care;
+import io.drover.model.ClosedHandles;
 import io.drover.model.ClusterSettings;
 import io.drover.model.DesiredState;
 import io.drover.model.FeatureLevel;
@@ -207,7 +208,9 @@ final class ArbitraryEvents {
             return new NodeEvent.Tick();
         }
         return switch (asked.call().kind()) {
-            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY, CLOSE_HANDLES -> new NodeEvent.Tick();
+            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY -> new NodeEvent.Tick();
+            case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM ->
+                new NodeEvent.HandlesClosed(asked.vm(), asked.id(), new ClosedHandles(1, ""));
             case TRY_DISKS -> outcome(asked.vm(), asked.id(), GuestState.RUNNING);
             case RECOVERY_ABANDON -> outcome(asked.vm(), asked.id(), GuestState.PAUSED);
             default -> outcome(asked.vm(), asked.id(), asked.call().result().orElse(null));

@@ -32,7 +32,8 @@ class GuestCallTest {
                 "LOCATE",
                 "SEPARATE",
                 "TIDY",
-                "CLOSE_HANDLES"
+                "CLOSE_HANDLES",
+                "CLOSE_HANDLES_BY_WINRM"
             })
     void aCallThatRunsAGuestOrChangesItsFilesIsRefusedWithoutTheLease(GuestCall.Kind kind) {
         assertThatIllegalStateException().isThrownBy(() -> actions.call(vm, GuestCall.of(kind)));

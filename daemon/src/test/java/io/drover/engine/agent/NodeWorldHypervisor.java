@@ -58,7 +58,7 @@ final class NodeWorldHypervisor {
                 world.sending.remove(vm);
                 yield new NodeEvent.Done(vm, id);
             }
-            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY, CLOSE_HANDLES ->
+            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY, CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM ->
                 throw new AssertionError("not modelled: " + decision);
         };
     }
