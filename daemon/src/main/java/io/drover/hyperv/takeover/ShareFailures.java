@@ -43,7 +43,11 @@ public final class ShareFailures {
         if (failure instanceof CopyMonitor.CopyRequired) {
             return exception(failure);
         }
-        Kind kind = kind(failure) == ShareException.Kind.LOCKED ? Kind.STORAGE_LOCKED : Kind.STORAGE_AWAY;
+        Kind kind = switch (kind(failure)) {
+            case LOCKED -> Kind.STORAGE_LOCKED;
+            case FULL -> Kind.STORAGE_FULL;
+            case SLOW, UNREACHABLE, DENIED, OTHER_VOLUME, EXISTS, UNKNOWN -> Kind.STORAGE_AWAY;
+        };
         return new HypervisorException(
                 kind, "cannot start VM '" + vm + "' yet: " + text(failure), remedy(failure), failure);
     }

@@ -259,6 +259,26 @@ class FailoverFilesTest {
         assertFailsWith(Kind.STORAGE_AWAY, this::failOver);
     }
 
+    @Test
+    void aVmThatFailedOverUnderRelease040FailsOverAgain() throws IOException {
+        DefinitionPath copy = ORIGINAL.inCopy("1-2-0a1b2c");
+        writeDefinition(copy.machines() + "\\" + GUID, "checkpoint AAAA");
+        writeDefinition(copy.checkpoints() + "\\AAAA", "");
+        write(copy.beside("origin"), "predecessor: " + ORIGINAL.file() + "\r\nhost: HV3\r\ncheckpoint: AAAA\r\n");
+        write(
+                ORIGINAL.beside("superseded"),
+                "successor: " + copy.file() + "\r\nat: 2026-12-01T10:00:00Z\r\nfiles: here\r\n");
+        vm = vm.withDefinition(copy.file());
+        examine(ORIGINAL, false).requireRemovable();
+
+        failOver();
+
+        assertComplete(recorded());
+        assertThat(files.latest(vm.id(), ORIGINAL.file()))
+                .isEqualTo(vm.definition())
+                .isNotEqualTo(copy.file());
+    }
+
     private Takeover.Result takeOver(boolean mayRename, CopyMonitor monitor) {
         Takeover.Result result =
                 files.takeOver(new Takeover(vm, ++generation, false, mayRename), "HV2", Rehearsed.NEVER, monitor);
