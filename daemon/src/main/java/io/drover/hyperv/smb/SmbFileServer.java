@@ -112,7 +112,9 @@ public final class SmbFileServer {
                     request.advance(session, folders, listing, listedAt);
                 }
                 active.removeIf(request -> request.result.isDone());
-                Thread.sleep(LIST_AGAIN_MILLIS);
+                // Lists again for a new request, or once the server has had time to close.
+                Optional.ofNullable(waiting.poll(LIST_AGAIN_MILLIS, TimeUnit.MILLISECONDS))
+                        .ifPresent(active::add);
             }
         } catch (IOException | RuntimeException e) {
             active.forEach(request -> request.end(explain(e)));
