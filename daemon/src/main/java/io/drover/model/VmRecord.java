@@ -97,6 +97,11 @@ public record VmRecord(
                 : Optional.of(failures.get(failures.size() - 1)).filter(VmFailure::isFailover);
     }
 
+    /** Returns the losses of its nodes that are still on record, oldest first. */
+    public List<VmFailure> failovers() {
+        return failures.stream().filter(VmFailure::isFailover).toList();
+    }
+
     public VmId id() {
         return spec.id();
     }

@@ -77,7 +77,9 @@ final class StartObstacles {
     private Optional<NodeId> deadHost(TrackedVm vm, FailureKind kind) {
         boolean isStillLocked = kind == FailureKind.STORAGE_LOCKED && closing.isConfirmed(vm);
         return Optional.ofNullable(vm.record())
-                .flatMap(seen -> seen.record().lastFailover())
+                .flatMap(seen -> isStillLocked
+                        ? seen.record().failovers().stream().reduce((earlier, later) -> later)
+                        : seen.record().lastFailover())
                 .filter(failover -> core.hasRegistrations
                         && (isStillLocked || core.now.isBefore(failover.at().plus(HANDLES_KEPT))))
                 .map(VmFailure::node);

@@ -103,8 +103,8 @@ public final class StorageOrders {
     public static List<VmId> orphans(Supplier<ClusterView> cluster, VmIndex vms, NodeReport report) {
         Set<VmId> started = new HashSet<>(report.guestsThat(guest -> guest.isInMemory()));
         List<VmId> waiting = vms.on(report.node()).stream()
-                .filter(vm -> vm.lastFailover().isPresent()
-                        && !vm.spec().traits().host().isEmpty())
+                .filter(vm ->
+                        !vm.failovers().isEmpty() && !vm.spec().traits().host().isEmpty())
                 .map(VmRecord::id)
                 .filter(vm -> !started.contains(vm))
                 .toList();
@@ -121,13 +121,13 @@ public final class StorageOrders {
     /** Handles are closed by the computer name in the VM's traits, which may be of a later or an earlier host. */
     private static boolean isOrphan(ClusterView view, VmRecord vm) {
         String computer = vm.spec().traits().host();
-        return vm.lastFailover()
-                .flatMap(failover -> view.node(failover.node()))
+        // Handles outlast a failed start on another host, and that host's death.
+        return vm.failovers().stream()
+                .flatMap(failover -> view.node(failover.node()).stream())
                 .filter(node -> isFenced(node) && !computer.isEmpty() && !sharesDiskWithUnprotected(view, vm))
-                .filter(node -> computerOf(node)
+                .anyMatch(node -> computerOf(node)
                         .map(computer::equalsIgnoreCase)
-                        .orElseGet(() -> isNoLivingHost(view, computer)))
-                .isPresent();
+                        .orElseGet(() -> isNoLivingHost(view, computer)));
     }
 
     /** A fenced host may still run the guests that no lease covers, and a handle does not say whose it is. */

@@ -9,8 +9,11 @@ import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
+import io.drover.model.VmFailure;
 import io.drover.model.VmId;
+import io.drover.model.VmRecord;
 import io.drover.model.VmTraits;
+import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +66,16 @@ class StorageOrdersTest {
 
         cluster.newCoordinator().ticks(5);
         assertThat(orphans()).isEmpty();
+    }
+
+    @Test
+    void aStartThatWasHeldUpElsewhereDoesNotEndTheClosing() {
+        failOverFromFirstHost("pc-hv1");
+        VmRecord db = cluster.vm("db");
+        Instant at = db.lastFailover().orElseThrow().at();
+        cluster.store(db.withFailure(new VmFailure(at, new NodeId("hv3"), "no memory", db.generation(), true)));
+
+        assertThat(orphans()).containsExactly(DB);
     }
 
     @Test
