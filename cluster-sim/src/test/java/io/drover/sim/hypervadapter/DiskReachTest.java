@@ -9,6 +9,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.GuestSpecs;
+import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
@@ -17,6 +18,7 @@ import io.drover.model.DiskAccess;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
 import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
@@ -26,6 +28,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -107,6 +110,29 @@ class DiskReachTest {
         site.hosts.misbehave("HV2", Misbehaviour.STORAGE_GONE, true);
         assertThat(one.access(disk(DISK))).isEqualTo(DiskAccess.READ);
         assertThat(two.access(disk(DISK))).isEqualTo(DiskAccess.MISSING);
+    }
+
+    @Test
+    void theDisksOfAStaleRegistrationAreNotOpened() {
+        site.vmIn(PLACE);
+        AtomicInteger opens = new AtomicInteger();
+        HookedSession session = site.session("HV1");
+        session.around("GetVirtualHardDiskSettingData", opens::incrementAndGet, () -> {});
+        try (HypervHypervisor host = TwoHosts.over(session, "HV1")) {
+            surveyWithOwner(host, "HV2");
+            assertThat(opens).hasValue(0);
+
+            surveyWithOwner(host, "HV1");
+            assertThat(opens).hasValue(1);
+        }
+    }
+
+    private static void surveyWithOwner(HypervHypervisor host, String owner) {
+        host.learn(withDisk().withTraits(VmTraits.UNKNOWN.withHost(owner)));
+        assertThat(host.guests()).hasSize(1);
+        HostManagement management = host.management().orElseThrow();
+        assertThat(management.survey(false).vms()).hasSize(1);
+        management.lookCloser();
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.drover.sim.hypervadapter;
 
+import io.drover.config.HostPort;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.HypervHypervisor;
@@ -12,6 +13,7 @@ import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.URI;
@@ -29,10 +31,36 @@ final class Emulated {
     static HypervisorConfig.Hyperv config(EmulatedHosts hosts, String name, Path folder) {
         try {
             Path password = Files.writeString(folder.resolve("password"), EmulatedHosts.USER + "\n");
-            return config(hosts.endpoint(name), name, password);
+            HypervisorConfig.Hyperv plain = config(hosts.endpoint(name), name, password);
+            return hosts.samba().isEmpty()
+                    ? plain
+                    : withSmbAccount(plain, hosts.mounts(name), smbAccount(hosts, name, SambaServer.ADMIN, folder));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    static HypervisorConfig.Hyperv.SmbServer smbAccount(EmulatedHosts hosts, String name, String user, Path folder)
+            throws IOException {
+        return new HypervisorConfig.Hyperv.SmbServer(
+                new HostPort(hosts.samba().orElseThrow().host(name).serverAddress(), 445),
+                SambaServer.DOMAIN + "\\" + user,
+                Files.writeString(folder.resolve("smb-password"), SambaServer.PASSWORD + "\n"));
+    }
+
+    private static HypervisorConfig.Hyperv withSmbAccount(
+            HypervisorConfig.Hyperv plain, Map<String, Path> mounts, HypervisorConfig.Hyperv.SmbServer account) {
+        return new HypervisorConfig.Hyperv(
+                plain.address(),
+                plain.login(),
+                plain.trustedCertificates(),
+                plain.migrationHost(),
+                plain.folders(),
+                plain.switches(),
+                plain.fileServers(),
+                plain.liveMigration(),
+                mounts,
+                Map.of("fs", account));
     }
 
     /** Returns an adapter that takes VMs over, as an agent's does. */

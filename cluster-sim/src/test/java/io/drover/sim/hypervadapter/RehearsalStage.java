@@ -46,11 +46,17 @@ final class RehearsalStage implements AutoCloseable {
     private final List<HostRehearsals> all = new ArrayList<>();
 
     RehearsalStage(Path folder) throws IOException {
+        this(
+                folder,
+                EmulatedHostsSettingsBuilder.builder(
+                                EmulatedHostsSettings.usual(folder).of(2, 0).faster(20))
+                        .tickEvery(Duration.ofSeconds(2))
+                        .build());
+    }
+
+    RehearsalStage(Path folder, EmulatedHostsSettings settings) throws IOException {
         this.folder = folder;
-        hosts = EmulatedHosts.start(EmulatedHostsSettingsBuilder.builder(
-                        EmulatedHostsSettings.usual(folder).of(2, 0).faster(20))
-                .tickEvery(Duration.ofSeconds(2))
-                .build());
+        hosts = EmulatedHosts.start(settings);
         Emulated.create(hosts, "HV1", TwoHosts.VM, TwoHosts.MEMORY_MIB, TwoHosts.GUID);
         HOSTS.forEach(this::startAgent);
     }
