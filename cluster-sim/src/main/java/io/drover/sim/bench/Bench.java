@@ -6,6 +6,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Option;
@@ -14,6 +16,8 @@ import picocli.CommandLine.Option;
 abstract class Bench implements Callable<Integer> {
     /** The launcher script sets this property to the drover command next to it. */
     static final String COMMAND_PROPERTY = "drover.command";
+
+    private static final long ABORT_SECONDS = 2;
 
     @Option(
             names = "--raw",
@@ -34,25 +38,55 @@ abstract class Bench implements Callable<Integer> {
     @SuppressWarnings("NullAway.Init") // picocli sets it
     private CommandLine.Model.CommandSpec spec;
 
+    private final CountDownLatch measured = new CountDownLatch(1);
+    private volatile boolean isAborted;
+
     /** Runs the benchmark and prints the results. */
     abstract void measure(Path folder, RawFile figures) throws IOException, InterruptedException;
 
     @Override
     public final Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("drover-bench");
+        Thread measuring = Thread.currentThread();
+        Thread hook = new Thread(() -> abort(measuring, folder), "bench-end");
+        Runtime.getRuntime().addShutdownHook(hook);
         boolean isKept = keep;
         try (RawFile figures = new RawFile(Optional.ofNullable(raw), spec.name())) {
             measure(folder, figures);
             return 0;
-        } catch (IOException | RuntimeException e) {
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            if (isAborted) {
+                return 1;
+            }
             isKept = true;
             out().println("the folder is kept for its logs: " + folder);
             throw e;
         } finally {
-            if (!isKept) {
-                BenchFolders.remove(folder);
-            }
             out().flush();
+            if (!isAborted) {
+                cleanUp(folder, isKept);
+                Runtime.getRuntime().removeShutdownHook(hook);
+            }
+            measured.countDown();
+        }
+    }
+
+    /** Handles SIGTERM and Ctrl-C. The measurement has to stop first, or it could start further processes. */
+    private void abort(Thread measuring, Path folder) {
+        isAborted = true;
+        measuring.interrupt();
+        try {
+            boolean unused = measured.await(ABORT_SECONDS, TimeUnit.SECONDS);
+            cleanUp(folder, keep);
+        } catch (IOException | InterruptedException e) {
+            spec.commandLine().getErr().println(folder + " could not be cleaned up: " + e);
+        }
+    }
+
+    private static void cleanUp(Path folder, boolean isKept) throws IOException {
+        BenchProcesses.endAll(folder);
+        if (!isKept) {
+            BenchFolders.remove(folder);
         }
     }
 

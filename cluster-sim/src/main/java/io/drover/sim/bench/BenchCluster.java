@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** A local cluster, brought up and taken down by the drover command itself, on free ports. */
@@ -38,6 +39,19 @@ final class BenchCluster implements AutoCloseable {
      */
     static BenchCluster up(Path program, Path parent, int nodes, String hypervisor, int guests, String... options)
             throws IOException, InterruptedException {
+        return up(program, parent, nodes, hypervisor, guests, Map.of(), options);
+    }
+
+    /** The same, with further environment variables for all of the cluster's processes. */
+    static BenchCluster up(
+            Path program,
+            Path parent,
+            int nodes,
+            String hypervisor,
+            int guests,
+            Map<String, String> environment,
+            String... options)
+            throws IOException, InterruptedException {
         Path folder = parent.resolve("cluster");
         Path home = Files.createDirectories(parent.resolve("home"));
         Path answer = parent.resolve("up.json");
@@ -60,6 +74,7 @@ final class BenchCluster implements AutoCloseable {
                         "--output",
                         "json"));
         up.command().addAll(List.of(options));
+        up.environment().putAll(environment);
         run(up.redirectOutput(answer.toFile()), parent.resolve("up.log"), UP_LIMIT);
         JsonNode tree = new JsonMapper().readTree(answer.toFile());
         List<String> agents = new ArrayList<>();

@@ -3,9 +3,11 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Timestamp;
 import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.Sizes;
 import io.drover.model.EventKind;
 import io.drover.model.LeaseTerms;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DesiredState;
@@ -21,6 +23,7 @@ import io.drover.sim.lab.GuestLedger;
 import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.LabSetup;
 import io.drover.sim.lab.Waits;
+import io.drover.sim.samba.SambaServer;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.io.IOException;
@@ -54,6 +57,9 @@ final class FailoverBench extends Bench {
     private static final int REAL_USUALLY = 20;
     private static final int REAL_MOST = 200;
     private static final long MEMORY = 8L << 20;
+    private static final long HYPERV_MEMORY = 1L << 30;
+    private static final long SAMBA_MEMORY = 16L << 30;
+    private static final long HYPERV_CAPACITY = 1000L << 30;
     private static final Duration CALL = Duration.ofMillis(50);
     private static final Duration REDFISH_CALL = Duration.ofMillis(300);
     private static final Duration CALL_MAX = Duration.ofSeconds(1);
@@ -118,6 +124,20 @@ final class FailoverBench extends Bench {
     private @Nullable Duration delay;
 
     @Option(
+            names = "--samba",
+            paramLabel = "MODE",
+            description =
+                    "With hyperv-emulated: keep the VMs on a real Samba server, and compare large VMs with VMs of 64MiB and with agents that may not close handles. MODE is leases or no-leases: how hosts hold their VMs' files. Needs root.")
+    private @Nullable String samba;
+
+    @Option(
+            names = "--memory",
+            paramLabel = "SIZE",
+            converter = Sizes.class,
+            description = "Memory of each emulated Hyper-V VM. Default: 1GiB, or 16GiB with --samba.")
+    private @Nullable Long hypervMemory;
+
+    @Option(
             names = "--fencing",
             defaultValue = "none",
             description = "none: death is proved by leases alone; ipmi: each host has a controller (ipmi_sim, driven by"
@@ -173,9 +193,11 @@ final class FailoverBench extends Bench {
         require(vms > 0 && vms <= 1_000, "--vms", vms, "1 to 1000");
         require(crash == Crash.SYSTEM || fencing != Fencing.NONE, "--crash", "power", "system without --fencing");
         if (guests == Guests.HYPERV) {
-            new HypervFailover(hypervSetup(), out(), figures).measure(folder, runs);
+            measureHyperv(folder, runs, figures);
             return;
         }
+        require(samba == null, "--samba", "given", "only with --hypervisor hyperv-emulated");
+        require(hypervMemory == null, "--memory", "given", "only with --hypervisor hyperv-emulated");
         require(
                 delay == null || fencing == Fencing.REDFISH,
                 "--delay",
@@ -244,6 +266,18 @@ final class FailoverBench extends Bench {
         print(isNamespaced);
     }
 
+    private void measureHyperv(Path folder, int runs, RawFile figures) throws IOException, InterruptedException {
+        HypervBenchCluster.Setup setup = hypervSetup();
+        if (samba == null) {
+            new HypervFailover(setup, out(), figures).measure(folder, runs);
+            return;
+        }
+        require(Set.of("leases", "no-leases").contains(samba), "--samba", samba, "leases or no-leases");
+        SambaServer.hindrance()
+                .ifPresent(why -> require(false, "--samba", "given", "a machine that can run Samba: " + why));
+        new SambaFailover(setup, samba.equals("leases"), out(), figures).measure(folder, runs);
+    }
+
     private HypervBenchCluster.Setup hypervSetup() {
         Duration each = Objects.requireNonNullElse(delay, CALL);
         require(each.compareTo(CALL_MAX) <= 0, "--delay", DurationText.format(each), "up to 1s");
@@ -252,7 +286,13 @@ final class FailoverBench extends Bench {
                 "--hypervisor",
                 Guests.HYPERV,
                 "qemu with --tls, --fencing or --victim");
-        return new HypervBenchCluster.Setup(program(), vms, each, blip);
+        long memory = Objects.requireNonNullElse(hypervMemory, samba == null ? HYPERV_MEMORY : SAMBA_MEMORY);
+        require(
+                memory >= SambaFailover.SMALL_MEMORY && memory <= HYPERV_CAPACITY / vms,
+                "--memory",
+                SizeText.format(memory),
+                "at least 64MiB, and at most " + SizeText.format(HYPERV_CAPACITY) + " for all VMs together");
+        return new HypervBenchCluster.Setup(program(), vms, memory, each, blip, Optional.empty());
     }
 
     private static void awaitAll(LabCluster lab) {

@@ -2,9 +2,12 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.model.Grounds;
 import io.drover.model.text.DurationText;
 import io.drover.proto.v1.Disk;
+import io.drover.proto.v1.Event;
 import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
@@ -25,10 +28,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** Real agents on three emulated Hyper-V hosts. All VMs run on one of them, which is not the coordinator's. */
 final class HypervBenchCluster implements AutoCloseable {
@@ -37,6 +43,7 @@ final class HypervBenchCluster implements AutoCloseable {
             List.of(VmPriority.VM_PRIORITY_HIGH, VmPriority.VM_PRIORITY_MEDIUM, VmPriority.VM_PRIORITY_LOW);
     static final Duration LOOK = Duration.ofMillis(200);
     private static final int CALLERS = 8;
+    private static final int EVENTS_MAX = 10_000;
 
     private final Setup setup;
     private final BenchCluster agents;
@@ -44,13 +51,41 @@ final class HypervBenchCluster implements AutoCloseable {
     private final Client client;
     private final String loaded;
 
-    /** @param delay what the hosts add to each call */
-    record Setup(Path program, int vms, Duration delay, Duration blip) {
+    /**
+     * What is measured.
+     *
+     * @param memory bytes of each VM
+     * @param delay what the hosts add to each call
+     * @param samba empty if the share is a local folder
+     */
+    record Setup(Path program, int vms, long memory, Duration delay, Duration blip, Optional<Samba> samba) {
+        Setup on(Samba server, long vmMemory) {
+            return new Setup(program, vms, vmMemory, delay, blip, Optional.of(server));
+        }
+
         /** Returns after how long the work for all VMs is taken to hang. */
         Duration limit() {
             return Duration.ofMinutes(2)
                     .plus(blip)
                     .plus(delay.multipliedBy(20).plusSeconds(1).multipliedBy(vms));
+        }
+    }
+
+    /** How the hosts use a real Samba server. */
+    record Samba(boolean hasLeases, boolean mayCloseHandles) {
+        Map<String, String> environment() {
+            return Map.of(
+                    "DROVER_SIM_SAMBA",
+                    hasLeases ? "leases" : "no-leases",
+                    "DROVER_SIM_SAMBA_UNPRIVILEGED",
+                    Boolean.toString(!mayCloseHandles));
+        }
+    }
+
+    /** Bytes of file data that were transferred over SMB. */
+    record Traffic(long read, long written) {
+        Traffic minus(Traffic earlier) {
+            return new Traffic(read - earlier.read, written - earlier.written);
         }
     }
 
@@ -79,16 +114,12 @@ final class HypervBenchCluster implements AutoCloseable {
                 NODES.size(),
                 "hyperv-emulated",
                 0,
+                setup.samba().map(Samba::environment).orElse(Map.of()),
                 "--set",
                 "lease.blip=" + DurationText.format(setup.blip()));
-        try {
-            HypervBenchCluster cluster = new HypervBenchCluster(setup, agents);
-            cluster.load();
-            return cluster;
-        } catch (IOException | RuntimeException e) {
-            agents.close();
-            throw e;
-        }
+        HypervBenchCluster cluster = new HypervBenchCluster(setup, agents);
+        cluster.load();
+        return cluster;
     }
 
     private void load() {
@@ -111,21 +142,25 @@ final class HypervBenchCluster implements AutoCloseable {
                                 .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
                                 .filter(vm -> vm.getNode().equals(loaded))
                                 .filter(vm -> !vm.getSpec().getDefinition().isEmpty())
+                                .filter(vm ->
+                                        !vm.getSpec().getTraits().getHost().isEmpty())
                                 .count()
                         == setup.vms());
     }
 
     private void add(int number) {
         VmTemplate vm = EmulatedHosts.spec(number);
-        ask("POST", "vm/create?on=false&vm=" + vm.name() + "&host=" + hostOf(loaded));
+        ask(
+                "POST",
+                "vm/create?on=false&vm=" + vm.name() + "&mib=" + (setup.memory() >> 20) + "&host=" + hostOf(loaded));
         client.add(spec(vm, PRIORITIES.get(number % PRIORITIES.size())), loaded);
     }
 
-    private static VmSpec spec(VmTemplate vm, VmPriority priority) {
+    private VmSpec spec(VmTemplate vm, VmPriority priority) {
         return VmSpec.newBuilder()
                 .setName(vm.name())
                 .setHypervisorId(vm.id())
-                .setMemory(vm.memoryMib() << 20)
+                .setMemory(setup.memory())
                 .setCpus(vm.processors())
                 .addNetworks(vm.switchName())
                 .addDisks(Disk.newBuilder()
@@ -156,7 +191,7 @@ final class HypervBenchCluster implements AutoCloseable {
         return client;
     }
 
-    /** Ends the loaded node's processes, and cuts its host's power. The file server frees its files at once. */
+    /** Ends the loaded node's processes, and cuts its host's power. Only Samba keeps its files open. */
     void cutPower() throws IOException {
         agents.crash(loaded);
         ask("POST", "power-off?host=" + hostOf(loaded));
@@ -178,6 +213,31 @@ final class HypervBenchCluster implements AutoCloseable {
                 .filter(words -> !nodeOf(words.get(0)).equals(loaded))
                 .mapToLong(words -> Long.parseLong(words.get(column)))
                 .sum();
+    }
+
+    /** Returns what the hosts that had no VMs at first have transferred so far. Needs Samba. */
+    Traffic traffic() {
+        return new Traffic(ofOthers("share", 2), ofOthers("share", 4));
+    }
+
+    /** Counts the VMs whose handles an agent has closed. Those of the others were freed by the file server, if at all. */
+    long vmsWithClosedHandles() {
+        ListEventsRequest request =
+                ListEventsRequest.newBuilder().setLimit(EVENTS_MAX).build();
+        return client.calls().listEvents(request).getEventsList().stream()
+                .filter(event -> event.getGrounds().equals(Grounds.HOLDER_FENCED.label()))
+                .map(Event::getSubject)
+                .distinct()
+                .count();
+    }
+
+    /** Returns the size of all runtime state files, as the file server has them. */
+    long stateBytes() throws IOException {
+        try (Stream<Path> files = Files.walk(agents.folder().resolve("hyperv-hosts/storage/smb"))) {
+            return files.filter(file -> file.toString().toLowerCase(Locale.ROOT).endsWith(".vmrs"))
+                    .mapToLong(file -> file.toFile().length())
+                    .sum();
+        }
     }
 
     /** Fails if a guest has run twice at once, or has lost data. */
@@ -221,9 +281,10 @@ final class HypervBenchCluster implements AutoCloseable {
         }
     }
 
+    /** Kills the cluster and keeps its logs. An orderly stop would wait for every VM. */
     @Override
     public void close() {
         client.close();
-        agents.close();
+        BenchProcesses.endAll(agents.folder());
     }
 }

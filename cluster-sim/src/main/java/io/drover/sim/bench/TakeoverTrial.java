@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * One failover of all VMs of an emulated Hyper-V host.
  *
  * @param proof from the loss of power until the host is proved dead
- * @param starts the earliest first
+ * @param starts the earliest first; lacks the VMs that did not run within {@link Setup#limit}
  * @param calls all that the other hosts get from the proof until the last VM runs, their agents' polls included
  * @param changes those of the calls that change something
  * @param jobs the lengths of the jobs that those begin, added up
@@ -45,7 +45,7 @@ record TakeoverTrial(
         Instant cut = Instant.now();
         calls.put(cut, cluster.ofOthers("calls", 1));
         cluster.cutPower();
-        Waits.until("all VMs run again", HypervBenchCluster.LOOK, setup.limit(), () -> {
+        boolean unused = Waits.within(HypervBenchCluster.LOOK, setup.limit(), () -> {
             boolean isOver = running(cluster).size() == setup.vms();
             long count = cluster.ofOthers("calls", 1);
             calls.put(Instant.now(), count);
@@ -80,6 +80,25 @@ record TakeoverTrial(
         return cluster.guests().stream()
                 .filter(guest -> guest.state() == EnabledState.RUNNING)
                 .toList();
+    }
+
+    boolean isComplete() {
+        return starts.size() == setup.vms();
+    }
+
+    void requireComplete() throws IOException {
+        if (!isComplete()) {
+            throw new IOException("only " + starts.size() + " of " + setup.vms() + " VMs run again after "
+                    + setup.limit().toSeconds() + " s");
+        }
+    }
+
+    Duration first() {
+        return starts.get(0).after();
+    }
+
+    Duration last() {
+        return starts.get(starts.size() - 1).after();
     }
 
     /** Returns the least time for which a VM holds a slot: its changes and their jobs come one after the other. */
@@ -137,9 +156,13 @@ record TakeoverTrial(
     }
 
     ObjectNode addTo(ObjectNode line) {
+        line.put("proof_ms", proof.toMillis());
+        if (!isComplete()) {
+            return line.put("running", starts.size())
+                    .put("waited_ms", setup.limit().toMillis());
+        }
         Sample all = millis(start -> true);
-        ArrayNode each = line.put("proof_ms", proof.toMillis())
-                .put("first_ms", all.min())
+        ArrayNode each = line.put("first_ms", all.min())
                 .put("median_ms", all.median())
                 .put("last_ms", all.max())
                 .put("calls", calls)

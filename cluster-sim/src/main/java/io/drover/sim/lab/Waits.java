@@ -41,7 +41,8 @@ public final class Waits {
         return within(PAUSE, limit, question);
     }
 
-    private static boolean within(Duration pause, Duration limit, BooleanSupplier question) {
+    /** The same, with the given time between polls. */
+    public static boolean within(Duration pause, Duration limit, BooleanSupplier question) {
         long end = System.nanoTime() + limit.toNanos();
         while (!question.getAsBoolean()) {
             if (System.nanoTime() - end > 0) {
