@@ -65,6 +65,10 @@ final class StartQueue {
         return next.containsKey(vm);
     }
 
+    boolean hasNext() {
+        return !next.isEmpty();
+    }
+
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {
         return spec.startAfter().isEmpty() || core.settings.featureLevel() < FeatureLevel.START_ORDER || vm.gate.pass();

@@ -97,7 +97,10 @@ final class VmReconciler {
         vm.isEvaluatedAtEachPoll = false;
         if (vm.is(GuestState.RUNNING)) {
             vm.runs(seen.record().spec(), core.now);
-            takeovers.tidy(vm);
+            if (!starts.hasNext()) {
+                // The VMs that are still down need the share first.
+                takeovers.tidy(vm);
+            }
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
         }

@@ -70,8 +70,22 @@ final class PosixFileCalls implements FileCalls {
 
     @Override
     public void probe(SharePath file, Tolerance tolerance) throws IOException {
-        if (!classified(file, local -> Files.isDirectory(local) || locks.allow(local, tolerance))) {
+        if (!classified(file, local -> isFree(local, tolerance))) {
             throw new ShareFiles.InUse(file.name());
+        }
+    }
+
+    /** A folder cannot be locked. Asking for the type first would cost a request to the server for every file. */
+    private boolean isFree(Path local, Tolerance tolerance) throws IOException {
+        try {
+            return locks.allow(local, tolerance);
+        } catch (NoSuchFileException e) {
+            throw e;
+        } catch (IOException e) {
+            if (Files.isDirectory(local)) {
+                return true;
+            }
+            throw e;
         }
     }
 

@@ -39,6 +39,7 @@ public final class HypervTakeovers {
     private final HypervMigration migration;
     private final TakeoverParts parts;
     private final FailoverFiles files;
+    private final ShareTurns turns = new ShareTurns(Duration.ofSeconds(1));
     private final CopyQueue<Takeover.Result> copies = new CopyQueue<>(System::nanoTime);
 
     /** The VMs that are being tidied, or whose definitions are being moved. Either would undo the other's notes. */
@@ -67,7 +68,8 @@ public final class HypervTakeovers {
         VmSpec vm = request.vm();
         expected.refuseIfComing(vm.id(), () -> registration.hasPlanned(vm.id(), vm.hypervisorId()));
         Rehearsed rehearsed = parts.rehearsed().apply(vm);
-        return copies.run(vm, request.generation(), monitor -> files.takeOver(request, host, rehearsed, monitor));
+        return turns.run(() ->
+                copies.run(vm, request.generation(), monitor -> files.takeOver(request, host, rehearsed, monitor)));
     }
 
     public Takeover.Result locate(VmSpec vm) {
