@@ -51,8 +51,10 @@ public final class DefinitionChain {
         return !isOutdated && exists(earlier) ? Optional.of(earlier) : Optional.empty();
     }
 
-    /** See {@link Listings#contain}. */
+    /** A copy that waits for its memory-sized files exists too. See {@link Listings#contain}. */
     public boolean exists(DefinitionPath definition) throws IOException {
-        return Listings.contain(files, definition.file());
+        // This order finds a copy that another host completes meanwhile.
+        return (definition.isCopy() && Listings.contain(files, definition.beside(LargeFiles.INCOMPLETE)))
+                || Listings.contain(files, definition.file());
     }
 }

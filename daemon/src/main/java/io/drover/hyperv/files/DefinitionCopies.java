@@ -61,10 +61,10 @@ public final class DefinitionCopies {
         List<String> disks = idleDisks(request.vm());
         List<String> checkpointDisks = VmFiles.ofCheckpoints(disks);
         DefinitionPath target = source.next(request.generation(), tags.get());
-        List<Transfer> transfers = vmFiles.definition(source, target, !checkpointDisks.isEmpty());
+        List<Transfer> transfers = vmFiles.definition(source, target, checkpointDisks);
         try {
             copyOrDefer(transfers, target, request.mayRename(), monitor);
-            if (!vmFiles.definition(source, target, !checkpointDisks.isEmpty()).equals(transfers)
+            if (!vmFiles.definition(source, target, checkpointDisks).equals(transfers)
                     || !idleDisks(request.vm()).equals(disks)) {
                 throw new ShareFiles.InUse(source.file());
             }
@@ -111,6 +111,9 @@ public final class DefinitionCopies {
             }
         }
         largeFiles.defer(target, deferred);
+        if (!deferred.isEmpty()) {
+            files.rename(target.file(), target.beside(LargeFiles.INCOMPLETE));
+        }
     }
 
     private boolean isLarge(Transfer transfer) throws IOException {
@@ -164,9 +167,7 @@ public final class DefinitionCopies {
             return false;
         }
         Origin origin = found.get();
-        List<Transfer> missing = vmFiles
-                .checkpoints(copy, folder, copy, !origin.checkpointDisks().isEmpty())
-                .stream()
+        List<Transfer> missing = vmFiles.checkpoints(copy, folder, copy, origin.checkpointDisks()).stream()
                 .filter(each -> origin.checkpoints().stream().noneMatch(ShareFiles.nameOf(each.source())::startsWith))
                 .toList();
         if (missing.isEmpty()) {

@@ -16,6 +16,9 @@ import java.util.stream.IntStream;
  * folder lists the files. Any host can finish that list after a crash. Blocks; thread-safe.
  */
 final class LargeFiles {
+    /** The ending of a copied definition until its files have arrived, so that nobody can import it without them. */
+    static final String INCOMPLETE = "vmcx.incomplete";
+
     private static final String PENDING = "pending";
 
     /** A copy must leave a tenth of its size free, because running VMs pause on a full share. */
@@ -60,6 +63,9 @@ final class LargeFiles {
             }
         }
         copy(toCopy, definition, monitor);
+        if (files.has(definition.beside(INCOMPLETE))) {
+            files.rename(definition.beside(INCOMPLETE), definition.file());
+        }
         files.delete(note.get().file());
     }
 

@@ -170,6 +170,9 @@ public final class RetiredDefinitions {
             return; // Somebody has restored it.
         }
         List<String> doomed = new ArrayList<>();
+        if (names.contains(ShareFiles.nameOf(definition.beside(LargeFiles.INCOMPLETE)))) {
+            doomed.add(definition.beside(LargeFiles.INCOMPLETE));
+        }
         for (String ending : VmFiles.ENDINGS) {
             names.stream()
                     .filter((definition.identifier() + "." + ending + RETIRED)::equalsIgnoreCase)

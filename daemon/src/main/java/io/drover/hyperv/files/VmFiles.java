@@ -44,7 +44,8 @@ final class VmFiles {
     }
 
     /** Returns the files of a definition and of the checkpoints beside it, each with its path in a new folder. */
-    List<Transfer> definition(DefinitionPath source, DefinitionPath target, boolean hasCheckpoints) throws IOException {
+    List<Transfer> definition(DefinitionPath source, DefinitionPath target, List<String> checkpointDisks)
+            throws IOException {
         List<Transfer> all = new ArrayList<>();
         for (String name : filesOf(source.identifier(), files.list(source.machines()))) {
             all.add(new Transfer(source.machines() + "\\" + name, target.machines() + "\\" + name, true));
@@ -52,16 +53,17 @@ final class VmFiles {
         if (all.stream().map(Transfer::source).noneMatch(source.file()::equalsIgnoreCase)) {
             throw new NoSuchFileException(source.file());
         }
-        all.addAll(checkpoints(source, source.checkpoints(), target, hasCheckpoints));
+        all.addAll(checkpoints(source, source.checkpoints(), target, checkpointDisks));
         return all;
     }
 
     /**
      * Returns a VM's files in a folder of checkpoints, which other VMs may use too. A definition names its checkpoints,
-     * but its format is not public. So if it seems to name none although there are some, all count, and those that may be
-     * another VM's must not be renamed.
+     * but its format is not public. So if it seems to name none although there are some, all count that may be its
+     * own. Those that may also be another VM's must not be renamed.
      */
-    List<Transfer> checkpoints(DefinitionPath definition, String folder, DefinitionPath target, boolean hasCheckpoints)
+    List<Transfer> checkpoints(
+            DefinitionPath definition, String folder, DefinitionPath target, List<String> checkpointDisks)
             throws IOException {
         List<String> names = Listings.contain(files, folder) ? files.list(folder) : List.of();
         if (definition.isCopy() && folder.equalsIgnoreCase(definition.checkpoints())) {
@@ -74,15 +76,31 @@ final class VmFiles {
         List<String> all = identifiersAmong(names);
         List<String> named = all.isEmpty() ? all : mentionedIn(definition.file(), all);
         List<Transfer> found = new ArrayList<>();
-        for (String id : named.isEmpty() && hasCheckpoints ? all : named) {
+        for (String id : named.isEmpty() && !checkpointDisks.isEmpty() ? all : named) {
             boolean isOwn = named.contains(id)
                     || !mentionedIn(folder + "\\" + id + ".vmcx", List.of(definition.identifier()))
                             .isEmpty();
+            if (!isOwn && hasOnlyOtherDisks(folder + "\\" + id + ".vmcx", checkpointDisks)) {
+                continue;
+            }
             for (String name : filesOf(id, names)) {
                 found.add(new Transfer(folder + "\\" + name, target.checkpoints() + "\\" + name, isOwn));
             }
         }
         return found;
+    }
+
+    /** Returns whether a checkpoint legibly names disks, and none of them is one of this VM's. */
+    private boolean hasOnlyOtherDisks(String checkpoint, List<String> checkpointDisks) throws IOException {
+        List<String> stems = checkpointDisks.stream()
+                .map(disk -> ShareFiles.nameOf(DiskNames.diskOf(disk)))
+                .map(name -> name.substring(0, name.lastIndexOf('.')))
+                .toList();
+        // Other characters would not be found in UTF-16.
+        boolean isSearchable = stems.stream().allMatch(StandardCharsets.US_ASCII.newEncoder()::canEncode);
+        return isSearchable
+                && !mentionedIn(checkpoint, List.of(".vhd", ".avhd")).isEmpty()
+                && mentionedIn(checkpoint, stems).isEmpty();
     }
 
     private List<String> mentionedIn(String definition, List<String> identifiers) throws IOException {

@@ -14,10 +14,10 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.Executor;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param <T> the result of an operation
  */
-final class CopyQueue<T> {
+public final class CopyQueue<T> {
     /** Twice the longest pause between an agent's retries. */
     static final Duration ABANDONED_AFTER = Duration.ofSeconds(30);
 
@@ -38,15 +38,20 @@ final class CopyQueue<T> {
 
     private final LongSupplier nanoTime;
     private final Map<Request, Job> jobs = new LinkedHashMap<>();
-    private final Executor worker =
-            new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                Thread thread = new Thread(task, "drover-copies");
-                thread.setDaemon(true);
-                return thread;
-            });
+    private final Consumer<Runnable> worker;
 
     CopyQueue(LongSupplier nanoTime) {
+        this(nanoTime, new ThreadPoolExecutor(0, 1, 1, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
+            Thread thread = new Thread(task, "drover-copies");
+            thread.setDaemon(true);
+            return thread;
+        })::execute);
+    }
+
+    /** @param worker runs tasks later, one at a time */
+    public CopyQueue(LongSupplier nanoTime, Consumer<Runnable> worker) {
         this.nanoTime = nanoTime;
+        this.worker = worker;
     }
 
     /**
@@ -55,7 +60,7 @@ final class CopyQueue<T> {
      * @param generation that of the VM's record; a result is returned only to a request with the same
      * @throws HypervisorException with {@link Kind#COPYING} and the progress until the operation has ended
      */
-    T run(VmSpec vm, long generation, Function<CopyMonitor, T> operation) {
+    public T run(VmSpec vm, long generation, Function<CopyMonitor, T> operation) {
         Request request = new Request(vm.id(), vm.definition(), generation);
         Optional<T> finished = poll(request);
         if (finished.isPresent()) {
@@ -86,7 +91,7 @@ final class CopyQueue<T> {
 
     private synchronized void add(Request request, Job job) {
         jobs.putIfAbsent(request, job);
-        worker.execute(() -> next().ifPresent(Job::run));
+        worker.accept(() -> next().ifPresent(Job::run));
     }
 
     private synchronized Optional<Job> next() {

@@ -27,9 +27,9 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
@@ -38,16 +38,22 @@ import org.slf4j.LoggerFactory;
  * Thread-safe.
  */
 public final class FailoverFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(FailoverFiles.class);
 
     private final ShareFiles files;
     private final InstantSource clock;
+    private final Consumer<String> warnings;
     private final DefinitionChain chain;
     private final DefinitionCopies copies;
     private final RetiredDefinitions retired;
 
     /** @param tags supplies letters and digits that make a folder's name unique */
     public FailoverFiles(ShareFiles files, InstantSource clock, Supplier<String> tags) {
+        this(files, clock, tags, LoggerFactory.getLogger(FailoverFiles.class)::warn);
+    }
+
+    /** @param warnings receives the failures that do not fail a call, instead of the log */
+    public FailoverFiles(ShareFiles files, InstantSource clock, Supplier<String> tags, Consumer<String> warnings) {
+        this.warnings = warnings;
         this.files = files;
         this.clock = clock;
         this.chain = new DefinitionChain(files);
@@ -109,7 +115,7 @@ public final class FailoverFiles {
             retired.retireBefore(recorded(vm));
         } catch (IOException e) {
             // That is no reason to keep the VM down. It is tried again once the VM runs.
-            LOG.warn("vm {}: its earlier definition is not retired yet: {}", vm.id(), ShareFailures.text(e));
+            warnings.accept("vm " + vm.id() + ": its earlier definition is not retired yet: " + ShareFailures.text(e));
         }
         try {
             copies.complete(recorded(vm), monitor);
@@ -123,8 +129,21 @@ public final class FailoverFiles {
         try {
             return copies.fetchCheckpoints(recorded(vm), folder);
         } catch (IOException e) {
+            if (mayHaveCheckpoints(recorded(vm))) {
+                throw ShareFailures.retryLater(vm.id(), e);
+            }
             retryUnlessDenied(vm.id(), e);
             return false;
+        }
+    }
+
+    private boolean mayHaveCheckpoints(DefinitionPath copy) {
+        try {
+            return Origin.of(files, copy)
+                    .filter(origin -> origin.checkpointDisks().isEmpty())
+                    .isEmpty();
+        } catch (IOException e) {
+            return true;
         }
     }
 
@@ -160,7 +179,7 @@ public final class FailoverFiles {
         try {
             outcome.write(files, copy);
         } catch (IOException e) {
-            LOG.warn("the start from {} cannot be noted: {}", copy.folder(), ShareFailures.text(e));
+            warnings.accept("the start from " + copy.folder() + " cannot be noted: " + ShareFailures.text(e));
         }
     }
 

@@ -165,6 +165,35 @@ class FailoverFilesTest {
     }
 
     @Test
+    void aCheckpointOfOtherDisksIsNotTakenAlong() throws IOException {
+        writeOriginal("names no checkpoint");
+        write(ORIGINAL.root() + "\\db_" + GUID + ".avhdx", "");
+        writeDefinition(ORIGINAL.checkpoints() + "\\AAAA", DISK);
+        writeDefinition(ORIGINAL.checkpoints() + "\\BBBB", "web.vhdx");
+
+        takeOver(true, ALLOW);
+        files.prepareImport(vm, CopyMonitor.FORBID);
+
+        assertComplete(recorded());
+        assertThat(local(recorded().checkpoints() + "\\BBBB.vmcx")).doesNotExist();
+    }
+
+    @Test
+    void aDeniedAgentCannotImportACopyThatLacksFiles() {
+        takeOver(true, CopyMonitor.FORBID);
+        failures.put("read", new ShareException(ShareException.Kind.DENIED, DISK, "injected"));
+
+        files.prepareImport(vm, CopyMonitor.FORBID);
+
+        assertThat(local(vm.definition())).doesNotExist();
+        assertThatThrownBy(() -> files.fetchCheckpoints(vm, ORIGINAL.checkpoints()))
+                .hasMessageContaining("injected");
+        failures.clear();
+        failOver();
+        assertComplete(recorded());
+    }
+
+    @Test
     void checkpointsInAnotherFolderAreRenamedToo() throws IOException {
         String elsewhere = "\\\\fs\\vms\\Snapshots";
         Files.move(local(ORIGINAL.checkpoints()), local(elsewhere));
