@@ -15,6 +15,10 @@ import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
 import com.tngtech.archunit.core.importer.ImportOption;
+import java.io.IOException;
+import java.nio.charset.Charset;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.NoSuchFileException;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -48,12 +52,25 @@ class ArchitectureTest {
 
     /** What of the daemon a simulated world may use: what decides, the node itself, and the ports that it stands in for. */
     private static final String[] DECIDING = {
-        "io.drover.model..", "io.drover.engine..", "io.drover.node..", "io.drover.coordination", "io.drover.hypervisor"
+        "io.drover.model..",
+        "io.drover.engine..",
+        "io.drover.node..",
+        "io.drover.coordination",
+        "io.drover.hypervisor",
+        "io.drover.hyperv.files",
+        "io.drover.hyperv.takeover"
     };
 
-    /** How the node's ports answer. They have no threads of their own. */
+    /** How the ports answer. These have no threads and do no I/O. */
     private static final Class<?>[] ANSWERS = {
-        CompletableFuture.class, CompletionException.class, CompletionStage.class, TimeoutException.class
+        CompletableFuture.class,
+        CompletionException.class,
+        CompletionStage.class,
+        TimeoutException.class,
+        IOException.class,
+        NoSuchFileException.class,
+        StandardCharsets.class,
+        Charset.class
     };
 
     /** Each package, and the other packages of this module that it may import. */

@@ -8,10 +8,14 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.FileRule;
 import io.drover.sim.world.Truth;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -25,6 +29,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     private final Executions executions;
     private final NoHarm noHarm;
     private final List<Invariant> invariants = new ArrayList<>();
+    private final Map<FileRule, FileInvariant> fileInvariants = new EnumMap<>(FileRule.class);
     private final List<Violation> violations = new ArrayList<>();
     private final Judgements judgements = new Judgements(new Tally(), this::report);
     private long lookedAt;
@@ -61,6 +66,9 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new StartsInOrder(cluster, executions, judgements));
         invariants.add(new QuorumIsSpared(cluster, judgements));
         invariants.add(new SkipsAreIdle(cluster, judgements));
+        for (FileRule rule : FileRule.values()) {
+            fileInvariants.put(rule, new FileInvariant(rule, cluster, judgements));
+        }
     }
 
     /** Starts checking a cluster. */
@@ -132,6 +140,11 @@ public final class Checks implements Truth, Ensemble.Observer {
         report(
                 "memory is as old as the disks",
                 vm + " goes on, on " + host + ", from memory of before its disks changed");
+    }
+
+    @Override
+    public void usesFiles(FileRule rule, Optional<String> violation, boolean isLate) {
+        Objects.requireNonNull(fileInvariants.get(rule)).check(violation, isLate);
     }
 
     @Override

@@ -211,6 +211,7 @@ public final class Seating {
     private boolean admits(VmId vm, NodeId node) {
         return spec(vm).mayRunOn(node)
                 && !cluster.world().outsider().bars(vm, node)
+                && !cluster.machine(node).hypervisor().registrations().isBarredByCheckpoints(spec(vm))
                 && enforced()
                         .filter(rule -> rule.vms().contains(vm))
                         .allMatch(rule -> rule.vms().stream()

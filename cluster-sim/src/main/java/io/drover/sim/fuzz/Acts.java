@@ -94,6 +94,9 @@ final class Acts {
             case SEVERED_MOVE -> commands.severedMove(node, at);
             case STORAGE -> chance.pair(at, new Act.Storage(node, false), new Act.Storage(node, true));
             case SHARE -> new ShareOutages(chance).of(node, at);
+            case FAILOVER -> new FileTroubles(chance).failover(node, at);
+            case CHECKPOINT -> new FileTroubles(chance).checkpoint(at);
+            case ADMINISTRATION -> new FileTroubles(chance).administration(at);
             case DATA_FOLDER -> dataFolder(node, at);
             case CERTIFICATE -> chance.pair(at, new Act.Certificate(node, false), new Act.Certificate(node, true));
             case RENEWALS -> chance.pair(at, new Act.Renewals(node, false), new Act.Renewals(node, true));

@@ -93,14 +93,15 @@ final class HistoryGenerator {
     private Scenario history(OptionalInt count) {
         Set<Trouble> on = switchedOn();
         ClusterPlan plan = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, mostNodes())));
-        long end = dice.between(40, 240) * SECOND;
+        // Hosts need time to return between failovers.
+        long end = dice.between(40, 240) * SECOND * (profile == Profile.FILES ? 2 : 1);
         List<Scenario.Moment> moments = new ArrayList<>();
         List<Trouble> momentary =
                 on.stream().filter(HistoryGenerator::isMomentary).toList();
         if (!momentary.isEmpty()) {
             Acts acts = new Acts(new Chance(dice.of("acts"), nodes, vms));
-            // A plan needs some quiet to show whether it was any good, and so does the wait for a share.
-            long number = dice.between(2, profile == Profile.PLANS || profile == Profile.SHARES ? 8 : 30);
+
+            long number = dice.between(2, mostTroubles());
             for (int i = 0; i < number; i++) {
                 Trouble trouble = momentary.get(dice.below(momentary.size()));
                 moments.addAll(acts.of(trouble, dice.between(5 * SECOND, end)));
@@ -110,9 +111,15 @@ final class HistoryGenerator {
                         acts.of(dice.chance(0.8) ? Trouble.OUTSIDER : Trouble.CARE, dice.between(5 * SECOND, end)));
             }
         }
+        if (profile == Profile.FILES) {
+            // The other troubles matter most after a first failover.
+            NodeId owner = plan.vms().get(0).owner().orElseThrow();
+            moments.addAll(
+                    new FileTroubles(new Chance(dice.of("first failover"), nodes, vms)).failover(owner, 5 * SECOND));
+        }
         Dice handles = dice.of("handles");
         if (plan.hasRegistrations() && handles.chance(0.25)) {
-            Act server = new Act.FileServer(Duration.ofSeconds(handles.between(10, 120)));
+            Act server = new Act.FileServer(Duration.ofSeconds(handles.between(10, 120)), handles.chance(0.5));
             moments.add(new Scenario.Moment(Duration.ofSeconds(1), List.of(server), 0));
         }
         Dice slots = dice.of("slots");
@@ -155,11 +162,20 @@ final class HistoryGenerator {
         return later;
     }
 
+    /** A plan needs some quiet to show whether it was any good, and so do the wait for a share and a failover. */
+    private int mostTroubles() {
+        return switch (profile) {
+            case PLANS, SHARES -> 8;
+            case FILES -> 12;
+            default -> 30;
+        };
+    }
+
     private int mostNodes() {
         return switch (profile) {
             case PLANS -> MOST_PLANNED_NODES;
             case SHARES -> MOST_NODES_ON_SHARES;
-            case WITNESS -> FEWEST_NODES;
+            case WITNESS, FILES -> FEWEST_NODES;
             default -> MOST_NODES;
         };
     }
@@ -209,6 +225,8 @@ final class HistoryGenerator {
             on.add(Trouble.HALT);
         } else if (profile == Profile.SHARES) {
             on.add(Trouble.SHARE);
+        } else if (profile == Profile.FILES) {
+            on.add(Trouble.FAILOVER);
         }
         return on;
     }
@@ -221,18 +239,19 @@ final class HistoryGenerator {
     }
 
     private ClusterPlan plan(int count) {
-        return plan(count, -1);
+        return plan(count, profile == Profile.FILES ? (int) dice.between(1, 3) : -1);
     }
 
     /** Plans a cluster. A negative VM count means a random one. */
     private ClusterPlan plan(int count, int vmCount) {
         boolean hasFencing = dice.chance(0.4);
+        boolean hasWitness = profile == Profile.WITNESS || (profile == Profile.FILES && dice.chance(0.4));
         List<ClusterPlan.Node> all = new ArrayList<>();
         for (int number = 1; number <= count; number++) {
             NodeId node = new NodeId("node" + number);
             nodes.add(node);
             boolean isFenceable = hasFencing && dice.chance(0.8);
-            boolean isWitness = profile == Profile.WITNESS && number == count && count > 1;
+            boolean isWitness = hasWitness && number == count && count > 1;
             all.add(new ClusterPlan.Node(node, 64 * GIB, 16, true, isFenceable && !isWitness, isWitness, 0));
         }
         int hosts = (int) all.stream().filter(node -> !node.isWitness()).count();
@@ -245,8 +264,9 @@ final class HistoryGenerator {
             vms.add(guests.get(number - 1).spec());
         }
         // Hyper-V has both registrations and an atomic switch-over. QEMU has neither.
-        boolean isLikeHyperv =
-                profile == Profile.OUTSIDER || dice.of("switch-over").chance(0.5);
+        boolean isLikeHyperv = profile == Profile.OUTSIDER
+                || profile == Profile.FILES
+                || dice.of("switch-over").chance(0.5);
         return new ClusterPlan(
                 all,
                 guests,
@@ -283,6 +303,9 @@ final class HistoryGenerator {
                 (isPatient ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED).withFailover(policy);
         if (profile == Profile.SHARES) {
             settings = settings.with(Map.of("health.storageWait", dice.between(5, 30) + "s"));
+        }
+        if (profile == Profile.FILES) {
+            return settings.withFeatureLevel(dice.chance(0.2) ? FeatureLevel.OWN_DEFINITIONS : FeatureLevel.NEWEST);
         }
         boolean isUpgrading = !hasDegreesOfCare()
                 && profile != Profile.MEMORY

@@ -292,6 +292,15 @@ public enum Profile {
             Trouble.RESTART,
             Trouble.FREEZE,
             Trouble.MIGRATE)),
+    /** Hyper-V failovers that are disturbed between file operations, with checkpoints, restores and rollbacks. */
+    FILES(EnumSet.of(
+            Trouble.FAILOVER,
+            Trouble.CHECKPOINT,
+            Trouble.ADMINISTRATION,
+            Trouble.RESTART,
+            Trouble.MIGRATE,
+            Trouble.GUEST_FAULT,
+            Trouble.BAD_HYPERVISOR)),
     /** Hosts and guests that are failing, beside those that fail. */
     HEALTH(EnumSet.of(
             Trouble.ILLNESS,

@@ -137,5 +137,11 @@ enum Trouble {
     /** A guest hangs, and is to be reset. */
     GUEST_HANG,
     /** One host, several or all lose a share or a disk on it, each in a way of its own. */
-    SHARE
+    SHARE,
+    /** A host is away long enough for a failover, and faults strike between the file operations of that. */
+    FAILOVER,
+    /** A VM has a checkpoint for a while. */
+    CHECKPOINT,
+    /** A VM is restored from a backup, moved back to its own folder, or rolled back with its share. */
+    ADMINISTRATION
 }

@@ -12,6 +12,8 @@ import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.world.Baseboard;
+import io.drover.sim.world.FileAdministration;
+import io.drover.sim.world.FileFaults;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
@@ -140,8 +142,23 @@ public sealed interface Act {
     /** A guest is shut down from inside. */
     record GuestShutdown(VmId vm) implements Act {}
 
-    /** From now on, the file server keeps the files of a host with registrations open for so long after its death. */
-    record FileServer(Duration keeps) implements Act {}
+    /**
+     * From now on, the file server keeps the files of a host with registrations open for so long after its death.
+     *
+     * @param closes whether it closes them when an agent asks
+     */
+    record FileServer(Duration keeps, boolean closes) implements Act {}
+
+    /**
+     * A fault strikes an agent in the middle of its work on a VM's files.
+     *
+     * @param node empty for whichever agent does that work
+     * @param after how many file operations pass first
+     */
+    record FileFault(VmId vm, Optional<NodeId> node, int after, FileFaults.Kind kind, Duration length) implements Act {}
+
+    /** An administrator or a backup program changes a VM's files. */
+    record Administer(VmId vm, FileAdministration.Task task) implements Act {}
 
     /** Something that is done to a VM in the hypervisor, without Drover. */
     sealed interface Outside extends Act {

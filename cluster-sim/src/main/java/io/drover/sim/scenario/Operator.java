@@ -21,6 +21,7 @@ import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.FileAdministration;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDefinitions;
@@ -124,6 +125,11 @@ final class Operator {
                                 && host.memoryFree() < vm.memory());
     }
 
+    private boolean isBarredByCheckpoints(VmRecord vm) {
+        return cluster.world().machines().stream()
+                .anyMatch(host -> host.hypervisor().registrations().isBarredByCheckpoints(vm.spec()));
+    }
+
     private boolean isAnywhere(VmId vm, GuestState state) {
         return cluster.world().machines().stream()
                 .anyMatch(host -> host.hypervisor().state(vm).equals(Optional.of(state)));
@@ -137,6 +143,10 @@ final class Operator {
                         .map(stop -> new Act.CancelOperation(stop.id().value()));
             case MAINTENANCE_STOPPED -> Stream.of(new Act.CancelMaintenance());
             case NO_QUORUM -> Stream.<Act>of(new Act.ForceQuorum()).filter(force -> unaided.areVotersLost());
+            case STALE_REGISTRATION ->
+                cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                        .filter(this::isBarredByCheckpoints)
+                        .map(vm -> new Act.Administer(vm.id(), FileAdministration.Task.DELETE_CHECKPOINTS));
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);
             case VM_HUNG ->

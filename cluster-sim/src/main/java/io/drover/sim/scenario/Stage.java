@@ -34,6 +34,7 @@ public final class Stage {
     private final List<Answered> answers = new ArrayList<>();
     private final Ambushes ambushes;
     private final HostTroubles hosts;
+    private final FileActs files;
     private Optional<MaintenanceNight> night = Optional.empty();
     private int asked;
 
@@ -49,6 +50,7 @@ public final class Stage {
         this.world = cluster.world();
         this.ambushes = new Ambushes(cluster, this::perform);
         this.hosts = new HostTroubles(cluster);
+        this.files = new FileActs(world, this::perform);
         cluster.updates().seeBy(MaintenanceNight::sightOf);
     }
 
@@ -80,7 +82,12 @@ public final class Stage {
         } else if (act instanceof Act.ProcessFault process) {
             process(process);
         } else if (act instanceof Act.FileServer server) {
-            world.storage().definitions().keepHandles(server.keeps().toNanos());
+            world.storage().fileServer().keepHandles(server.keeps().toNanos());
+            world.storage().fileServer().allowClosing(server.closes());
+        } else if (act instanceof Act.FileFault fault) {
+            files.plan(fault);
+        } else if (act instanceof Act.Administer task) {
+            administer(task);
         } else if (act instanceof Act.RepairAll) {
             heal(Set.of());
             world.outsider().tidyUp();
@@ -100,6 +107,14 @@ public final class Stage {
                 ? add.spec().withHypervisorId(SimDefinitions.identifierOf(vm))
                 : add.spec();
         return new Act.Add(spec, add.node(), add.isRunning(), add.isConfirmedOff());
+    }
+
+    private void administer(Act.Administer task) {
+        if (!files.administer(task)) {
+            world.journal().note("  " + task + " is not possible now");
+            answers.add(new Answered(
+                    world.kernel().now(), task.toString(), "the state of the VM or its files does not allow it"));
+        }
     }
 
     private void performOutside(Act.Outside act) {
@@ -316,6 +331,7 @@ public final class Stage {
     void heal(Set<NodeId> stayOff) {
         cluster.disturb();
         ambushes.end();
+        files.heal();
         night.ifPresent(MaintenanceNight::kill);
         cluster.updates().withdraw();
         cluster.namesakes().endAll();

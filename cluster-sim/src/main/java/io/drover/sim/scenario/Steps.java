@@ -13,6 +13,8 @@ import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.text.Words;
 import io.drover.sim.world.Baseboard;
+import io.drover.sim.world.FileAdministration;
+import io.drover.sim.world.FileFaults;
 import io.drover.sim.world.GuestList;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
@@ -130,7 +132,15 @@ final class Steps {
         add("guestShutdown", Act.GuestShutdown.class, vm);
         add("crash", Act.GuestCrash.class, vm);
         add("hang", Act.GuestHang.class, vm);
-        add("fileServer", Act.FileServer.class, time("keeps"));
+        add("fileServer", Act.FileServer.class, time("keeps"), Field.flag("closes"));
+        add(
+                "fileFault",
+                Act.FileFault.class,
+                vm,
+                Field.optional("node", cluster.node),
+                Field.optional("after", ValueKind.integer(0, 100_000), 0),
+                Field.required("kind", ScenarioValues.constant(FileFaults.Kind.values())),
+                Field.optional("for", ScenarioValues.MOMENT, Duration.ZERO));
         // The journal prints an ambush whole, and should not depend on the lines of its file.
         Field<List<Scenario.Moment>> then = new Field<>(
                 section -> read(section.sections("then")).stream()
@@ -147,6 +157,11 @@ final class Steps {
         add("resizeByHand", Act.Resize.class, vm, Field.required("memory", ScenarioValues.MEMORY));
         add("backup", Act.Backup.class, vm, time("for"), Field.flag("saves"));
         add("copy", Act.Copy.class, vm, node, Field.flag("replica"));
+        add(
+                "files",
+                Act.Administer.class,
+                vm,
+                Field.required("action", ScenarioValues.constant(FileAdministration.Task.values())));
         add("rename", Act.Rename.class, vm);
         add("nameAlike", Act.NameAlike.class, vm);
         add("bystander", Act.Bystander.class, node);

@@ -43,18 +43,25 @@ final class AgentGuests implements Guests, GuestMoves {
     private static final String PORT = ":49152";
     private static final long DISPATCH = 30_000L;
     private static final long EARLY_LOOK = 20_000_000L;
+    private static final long LISTING_OF_HANDLES = 20_000_000L;
     private static final double CPU_LOAD = 0.1;
 
     private final SimCluster cluster;
     private final Machine machine;
     private final SimHypervisor hypervisor;
     private final Program program;
+    private final AgentFailovers failovers;
 
     AgentGuests(SimCluster cluster, Machine machine) {
         this.cluster = cluster;
         this.machine = machine;
         this.hypervisor = machine.hypervisor();
         this.program = machine.agent();
+        this.failovers = new AgentFailovers(cluster.world(), machine);
+    }
+
+    private static SimHypervisor.Done completing(CompletableFuture<Void> ended) {
+        return failed -> failed.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null));
     }
 
     private interface TimedCall {
@@ -67,8 +74,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     private CompletionStage<Void> call(Permit permit, TimedCall call) {
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        SimHypervisor.Done done =
-                failed -> failed.ifPresentOrElse(ended::completeExceptionally, () -> ended.complete(null));
+        SimHypervisor.Done done = completing(ended);
         program.after(
                 DISPATCH,
                 () -> machine.check(() -> {
@@ -136,7 +142,23 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> start(VmSpec vm, Permit permit) {
-        return call(permit, (at, done) -> hypervisor.start(program, vm, at, done));
+        CompletableFuture<Void> denied = new CompletableFuture<>();
+        TimedCall start = (at, done) -> {
+            long begun = cluster.world().kernel().now();
+            failovers.start(
+                    vm,
+                    (found, started) -> {
+                        // The adapter checks the permit again after its work on the share, which may have stalled.
+                        long now = cluster.world().kernel().now();
+                        if (now == begun || permit.holds()) {
+                            hypervisor.start(program, found, now == begun ? at : now, started);
+                        } else {
+                            denied.completeExceptionally(new Permit.GoneException());
+                        }
+                    },
+                    done);
+        };
+        return call(permit, start).acceptEither(denied, unused -> {});
     }
 
     @Override
@@ -155,7 +177,10 @@ final class AgentGuests implements Guests, GuestMoves {
             isDenied[0] = !permit.holds();
             return !isDenied[0];
         };
-        return call(permit, (at, done) -> hypervisor.saved().restore(program, vm, at, isPermitted, done))
+        return call(
+                        permit,
+                        (at, done) -> failovers.unlessSuperseded(
+                                vm, () -> hypervisor.saved().restore(program, vm, at, isPermitted, done), done))
                 .exceptionallyCompose(
                         failure -> CompletableFuture.failedStage(isDenied[0] ? new Permit.GoneException() : failure));
     }
@@ -177,7 +202,7 @@ final class AgentGuests implements Guests, GuestMoves {
         return hasRegistrations() ? Optional.of(new Managed()) : Optional.empty();
     }
 
-    /** A host that describes its VMs. It is in no Windows cluster, and may not have handles closed. */
+    /** A host that describes its VMs. It is in no Windows cluster. */
     private final class Managed implements Management {
         @Override
         public CompletionStage<Survey> survey() {
@@ -188,41 +213,49 @@ final class AgentGuests implements Guests, GuestMoves {
 
         @Override
         public CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit) {
-            return CompletableFuture.completedStage(ClosedHandles.NONE);
+            if (!overSmb) {
+                return CompletableFuture.completedStage(ClosedHandles.TURNED_OFF);
+            }
+            CompletableFuture<ClosedHandles> closed = new CompletableFuture<>();
+            program.after(LISTING_OF_HANDLES, () -> {
+                if (permit.holds()) {
+                    closed.complete(hypervisor.registrations().closeHandles(vm));
+                } else {
+                    closed.completeExceptionally(new Permit.GoneException());
+                }
+            });
+            return closed;
         }
 
         @Override
         public CompletionStage<Takeover.Result> takeOver(Takeover request) {
             CompletableFuture<Takeover.Result> result = new CompletableFuture<>();
-            return call(done -> hypervisor.takeovers().takeOver(program, request, result::complete, done))
+            return call(done -> failovers.takeOver(request, result::complete, done))
                     .thenCompose(done -> result);
         }
 
         @Override
         public CompletionStage<Takeover.Result> locate(VmSpec vm) {
-            return CompletableFuture.completedStage(new Takeover.Result(vm.definition(), ""));
+            CompletableFuture<Takeover.Result> result = new CompletableFuture<>();
+            return call(done -> failovers.locate(vm, result::complete, done)).thenCompose(done -> result);
         }
 
         @Override
         public CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts) {
-            return call(done -> {
-                try {
-                    hypervisor.takeovers().retire(program, vm, acts, done);
-                } catch (Permit.GoneException e) {
-                    done.accept(Optional.of(new HypervisorException(HypervisorException.Kind.REFUSED, "no lease", "")));
-                }
-            });
+            return call(done -> failovers.retire(vm, isHostNeeded, acts, done));
         }
 
         @Override
         public CompletionStage<Void> separate(VmSpec vm, long generation) {
-            return call(done -> hypervisor.takeovers().separate(program, vm, generation, done));
+            return call(done -> failovers.separate(vm, generation, done));
         }
 
         @Override
         public CompletionStage<Void> tidy(VmSpec vm, long generation, Announcer acts) {
-            hypervisor.takeovers().tidy(vm, generation);
-            return CompletableFuture.completedStage(null);
+            // It must not use up a freeze that is meant for a hypervisor call.
+            CompletableFuture<Void> ended = new CompletableFuture<>();
+            failovers.tidy(vm, generation, acts, completing(ended));
+            return ended;
         }
 
         @Override

@@ -3,6 +3,7 @@ package io.drover.sim.shell;
 import io.drover.coordination.Change;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.sim.world.FileRule;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.Truth;
 import io.drover.sim.world.World;
@@ -171,6 +172,11 @@ public final class Ledger implements Truth {
     @Override
     public void goesOnFromOldMemory(VmId vm, NodeId host) {
         others.forEach(other -> other.goesOnFromOldMemory(vm, host));
+    }
+
+    @Override
+    public void usesFiles(FileRule rule, Optional<String> violation, boolean isLate) {
+        others.forEach(other -> other.usesFiles(rule, violation, isLate));
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.drover.sim.world;
 import io.drover.model.GuestState;
 import io.drover.model.Vitals;
 import io.drover.model.VmSpec;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /** A guest on a simulated host. */
@@ -19,6 +20,9 @@ final class Guest {
     Stall stall = Stall.NONE;
     VmSpec spec;
     GuestState state;
+
+    /** What Hyper-V has cached of its definition; empty on other hypervisors, and until it has run. */
+    Optional<VmConfiguration> configuration = Optional.empty();
 
     @Nullable
     SimMigration sending;
@@ -53,6 +57,7 @@ final class Guest {
     Guest copy() {
         Guest copy = new Guest(spec, state);
         copy.hangs = hangs;
+        copy.configuration = configuration;
         copy.savedAfter = savedAfter;
         copy.intrusionsThen = intrusionsThen;
         return copy;

@@ -45,7 +45,7 @@ public final class GuestTransfers {
                 .filter(last ->
                         host.world.machine(last).hypervisor().transfers().isRegistered(vm))
                 .filter(last ->
-                        host.world.machine(last).hypervisor().takeovers().has(spec));
+                        host.world.machine(last).hypervisor().registrations().has(spec));
     }
 
     private boolean isRegistered(VmId vm) {
@@ -75,7 +75,7 @@ public final class GuestTransfers {
             Optional<String> obstacle = host.world
                     .outsider()
                     .obstacle(vm, target.hypervisor())
-                    .or(() -> target.hypervisor().takeovers().bar(vm));
+                    .or(() -> target.hypervisor().registrations().bar(vm));
             if (obstacle.isPresent()) {
                 return SimHypervisor.failure(Kind.REFUSED, obstacle.get());
             }
@@ -142,7 +142,7 @@ public final class GuestTransfers {
             Optional<String> obstacle = host.world
                     .outsider()
                     .obstacle(vm.id(), host)
-                    .or(() -> host.takeovers().bar(vm.id()));
+                    .or(() -> host.registrations().bar(vm.id()));
             if (obstacle.isPresent()) {
                 return SimHypervisor.failure(Kind.REFUSED, obstacle.get());
             }

@@ -391,7 +391,7 @@ public final class Machine {
                 bootedAt = Optional.of(clock.instant());
                 page.begin(1 + powerCycles);
                 world.journal().note(id + " has booted");
-                world.storage().definitions().welcome(id);
+                world.storage().fileServer().welcome(id);
                 world.outsider().bystanders().booted(id);
                 listener.booted();
             }

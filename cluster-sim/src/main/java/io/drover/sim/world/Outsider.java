@@ -93,7 +93,7 @@ public final class Outsider {
     private void start(SimHypervisor host, Guest guest) {
         // Hyper-V does not start a VM whose definition has been renamed.
         boolean isAtRest = (guest.state == GuestState.OFF || guest.state == GuestState.SAVED)
-                && !world.storage().definitions().isRenamed(SimDefinitions.pathOf(guest.spec));
+                && host.registrations().hasFiles(guest.spec);
         if (guest.state == GuestState.PAUSED || (isAtRest && host.memoryFree() >= guest.spec.memory())) {
             // Drover has not decided this, so no lease can prevent it: the same excuse as for a late call.
             var unused = host.execute(guest.spec, guest, STARTED, true);
@@ -120,7 +120,7 @@ public final class Outsider {
     private boolean takes(Machine target, SimHypervisor source, Guest guest) {
         VmId vm = guest.spec.id();
         return target.isAwake()
-                && !world.storage().definitions().isRenamed(SimDefinitions.pathOf(guest.spec))
+                && source.registrations().hasFiles(guest.spec)
                 && target.reachesStorage()
                 && world.network().links(source.machine.number(), target.number())
                 && target.hypervisor().guest(vm) == null

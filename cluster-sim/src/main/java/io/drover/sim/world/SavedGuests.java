@@ -74,7 +74,7 @@ public final class SavedGuests {
                 return SimHypervisor.failure(
                         Kind.REFUSED, "cannot restore VM '" + vm + "' on " + host.self + ": it is not saved");
             }
-            Optional<HypervisorException> barred = host.takeovers().refusalToStart(guest.spec);
+            Optional<HypervisorException> barred = host.registrations().refusalToStart(guest.spec);
             if (barred.isPresent()) {
                 return barred;
             }

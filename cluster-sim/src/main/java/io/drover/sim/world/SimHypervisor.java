@@ -46,7 +46,7 @@ public final class SimHypervisor {
     private final SimLocalDisks localDisks = new SimLocalDisks(this);
     private final SimShares shares = new SimShares(this);
     private final SimDefinitions definitions = new SimDefinitions(this);
-    private final SimTakeovers takeovers = new SimTakeovers(this, calls);
+    private final SimRegistrations registrations = new SimRegistrations(this, calls);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -88,8 +88,8 @@ public final class SimHypervisor {
         return definitions;
     }
 
-    public SimTakeovers takeovers() {
-        return takeovers;
+    public SimRegistrations registrations() {
+        return registrations;
     }
 
     /** Returns the true status of every guest, sorted by name, and then of the copies. */
@@ -97,7 +97,7 @@ public final class SimHypervisor {
         List<GuestStatus> all = new ArrayList<>(guests.size());
         guests.values().forEach(guest -> all.add(status(guest)));
         all.addAll(definitions.copies());
-        all.addAll(takeovers.lingering());
+        all.addAll(registrations.lingering());
         return all;
     }
 
@@ -165,7 +165,7 @@ public final class SimHypervisor {
      */
     public void start(Program caller, VmSpec vm, long decidedAt, Done done) {
         calls.call(caller, calls.startTime(), counting(vm.id(), done), () -> {
-            Optional<HypervisorException> failed = startNow(takeovers.found(vm), calls.isLate(decidedAt));
+            Optional<HypervisorException> failed = startNow(vm, calls.isLate(decidedAt));
             if (failed.filter(why -> why.kind() == Kind.STORAGE_LOCKED).isPresent() && machine.reachesStorage()) {
                 world.storage().request(vm.id());
             }
@@ -188,7 +188,7 @@ public final class SimHypervisor {
         if (now != null && now.state == GuestState.RUNNING) {
             return Optional.empty();
         }
-        Optional<HypervisorException> barred = takeovers.refusalToStart(vm);
+        Optional<HypervisorException> barred = registrations.refusalToStart(vm);
         if (barred.isPresent()) {
             return barred;
         }
@@ -216,7 +216,7 @@ public final class SimHypervisor {
         if (registered.isPresent()) {
             return failure(Kind.STORAGE_LOCKED, "VM '" + vm.id() + "' is registered on " + registered.get());
         }
-        takeovers.imports(vm, isLate);
+
         return execute(vm, null, "starts", isLate);
     }
 
@@ -230,7 +230,7 @@ public final class SimHypervisor {
         if (!localDisks.reachesAll(vm) || !isServed) {
             return failure(Kind.STORAGE_UNREACHABLE, self + " does not reach the disks of VM '" + vm.id() + "'");
         }
-        if (takeovers.areKeptForTheDead(vm.id())) {
+        if (registrations.areKeptForTheDead(vm.id())) {
             return failure(Kind.STORAGE_LOCKED, "the file server keeps the disks of VM '" + vm.id() + "' open");
         }
         boolean isOpen = isExcused(isLate)
@@ -242,6 +242,9 @@ public final class SimHypervisor {
             return failure(Kind.STORAGE_LOCKED, "the disks of VM '" + vm.id() + "' are open on " + holder);
         }
         Guest guest = now == null ? new Guest(vm, GuestState.RUNNING) : now;
+        if (now == null || !now.hasMemory()) {
+            registrations.loads(guest, isExcused(isLate));
+        }
         guests.put(vm.id(), guest);
         become(guest, GuestState.RUNNING, what, isLate);
         return Optional.empty();
@@ -425,7 +428,7 @@ public final class SimHypervisor {
             guest.busyWith = "";
             boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);
             if (isRegistered) {
-                takeovers.dies(guest);
+                registrations.dies(guest);
                 become(guest, GuestState.OFF, "loses its host");
             } else if (guest.state != GuestState.SAVED) {
                 remove(guest, "loses its host");

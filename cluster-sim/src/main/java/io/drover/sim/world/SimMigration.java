@@ -188,6 +188,8 @@ final class SimMigration {
         shared.ifPresent(SharedLinks.Transfer::abort);
         guest.sending = null;
         source.remove(guest, "has departed");
+        copy.spec = copy.spec.withDefinition(guest.spec.definition());
+        copy.configuration = guest.configuration;
         SimHypervisor there = target.hypervisor();
         // The source decided this when it began, and no agent can stop it now. The guard has to.
         boolean isLate = target.isLeaseOver();

@@ -97,7 +97,7 @@ public final class SimShares {
         return ways.getOrDefault(disk, Shares.of(disk).map(ways::get).orElse(Way.REACHED));
     }
 
-    private Way way(VmSpec vm) {
+    Way way(VmSpec vm) {
         return nameOf(vm).map(share -> way(diskOf(vm.id(), share).path())).orElse(Way.REACHED);
     }
 

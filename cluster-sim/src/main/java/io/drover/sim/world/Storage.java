@@ -17,13 +17,18 @@ public final class Storage {
     private final Map<VmId, Integer> intrusions = new TreeMap<>();
 
     private final Map<VmId, Integer> requests = new TreeMap<>();
-    private final DefinitionFiles definitions = new DefinitionFiles();
+    private final SimFileServer fileServer = new SimFileServer();
+    private final FileFaults fileFaults = new FileFaults();
     private boolean hasShares;
 
     public Storage() {}
 
-    public DefinitionFiles definitions() {
-        return definitions;
+    public SimFileServer fileServer() {
+        return fileServer;
+    }
+
+    public FileFaults fileFaults() {
+        return fileFaults;
     }
 
     /** Notes that VMs have disks on shares, which hosts look at. Otherwise they have no files at all. */
@@ -41,7 +46,7 @@ public final class Storage {
     }
 
     /** Notes that a VM's owner asks for its disks. */
-    void request(VmId vm) {
+    public void request(VmId vm) {
         requests.merge(vm, 1, Integer::sum);
     }
 

@@ -3,6 +3,7 @@ package io.drover.sim.world;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import java.util.Optional;
 
 /** Notified of what really happens to guests, regardless of what the cluster believes. */
 public interface Truth {
@@ -29,6 +30,14 @@ public interface Truth {
 
     /** Called when a host removes a registration, and with it the files of its definition. */
     default void deletesDefinition(VmId vm, NodeId host, String definition) {}
+
+    /**
+     * Called whenever a rule about files could be broken.
+     *
+     * @param violation how it is broken; empty if it holds
+     * @param isLate see {@link #executes}
+     */
+    default void usesFiles(FileRule rule, Optional<String> violation, boolean isLate) {}
 
     /** Called when a guest resumes from memory saved before its disks were last opened. */
     default void goesOnFromOldMemory(VmId vm, NodeId host) {}

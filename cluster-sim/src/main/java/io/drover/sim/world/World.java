@@ -24,6 +24,7 @@ public final class World {
     private final Network network;
     private final Network secondNetwork;
     private final Storage storage = new Storage();
+    private final HypervFiles files = new HypervFiles(this);
     private final GuestFaults faults = new GuestFaults();
     private final Map<NodeId, Machine> machines = new LinkedHashMap<>();
     private final List<Machine> inOrder = new ArrayList<>();
@@ -34,6 +35,7 @@ public final class World {
     private boolean isFair = true;
     private boolean hasRegistrations;
     private boolean isAtomic;
+    private int folderTags;
     private BiConsumer<NodeId, GuestState> watcher = (host, state) -> {};
 
     /** Limits on clock drift and offset. */
@@ -177,6 +179,15 @@ public final class World {
 
     void guestIs(NodeId host, GuestState state) {
         watcher.accept(host, state);
+    }
+
+    HypervFiles files() {
+        return files;
+    }
+
+    /** Stands in for the random part of a folder's name. */
+    String nextFolderTag() {
+        return "t" + folderTags++;
     }
 
     Truth truth() {

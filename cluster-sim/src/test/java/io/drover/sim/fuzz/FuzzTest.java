@@ -53,7 +53,7 @@ class FuzzTest {
     @Tag("release")
     void everyCheckJudgesAndFewPausesAreExcused() {
         Tally tally = new Tally();
-        Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 10, Profile.HARM, 40)
+        Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 10, Profile.HARM, 40, Profile.FILES, 30)
                 .forEach((profile, seeds) -> tally.add(play(profile, 1, seeds)));
 
         assertThat(tally.byCheck())
@@ -87,6 +87,12 @@ class FuzzTest {
         Fuzz fuzz = new Fuzz(OptionalInt.of(5), Profile.SWARM, Defects.NONE);
         assertThat(fuzz.run(11, 0).fingerprint()).isEqualTo(fuzz.run(11, 0).fingerprint());
         assertThat(fuzz.run(11, 0).fingerprint()).isNotEqualTo(fuzz.run(12, 0).fingerprint());
+    }
+
+    @Test
+    void theFileCodeIsDeterministicToo() {
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), Profile.FILES, Defects.NONE);
+        assertThat(fuzz.run(3, 0).fingerprint()).isEqualTo(fuzz.run(3, 0).fingerprint());
     }
 
     @ParameterizedTest

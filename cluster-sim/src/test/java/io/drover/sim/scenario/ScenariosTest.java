@@ -46,6 +46,9 @@ class ScenariosTest {
         Result result = Play.play(ScenarioFiles.read(file, warning -> {}), JOURNAL_LINES);
 
         assertThat(result.broken()).as(result.name()).isEmpty();
+        assertThat(result.refused())
+                .as("skipped work on files")
+                .noneMatch(answer -> answer.command().startsWith(Act.Administer.class.getSimpleName()));
         assertThat(result.journal())
                 .filteredOn(EVENT.asPredicate())
                 .isNotEmpty()

@@ -1,0 +1,26 @@
+package io.drover.sim.checks;
+
+import io.drover.model.FeatureLevel;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.FileRule;
+import java.util.Optional;
+
+/** Counts and reports the cases of one {@link FileRule}. */
+final class FileInvariant extends Invariant {
+    private final FileRule rule;
+
+    FileInvariant(FileRule rule, SimCluster cluster, Judgements judgements) {
+        super(rule.title(), cluster, judgements);
+        this.rule = rule;
+    }
+
+    void check(Optional<String> violation, boolean isLate) {
+        // A takeover that began before an upgrade was committed still copies.
+        if (rule == FileRule.LARGE_FILES_ARE_RENAMED
+                && cluster.plan().settings().featureLevel() < FeatureLevel.MOVED_STATE_FILES) {
+            return;
+        }
+        judges();
+        violation.filter(unused -> !excuses(Excuse.LATE_CALL, isLate)).ifPresent(this::broken);
+    }
+}

@@ -1,0 +1,230 @@
+package io.drover.sim.shell;
+
+import io.drover.hyperv.files.CopyMonitor;
+import io.drover.hyperv.files.FirstStart;
+import io.drover.hyperv.takeover.CopyQueue;
+import io.drover.hyperv.takeover.Rehearsed;
+import io.drover.hyperv.takeover.RetirementFindings;
+import io.drover.hyperv.takeover.StaleRegistration;
+import io.drover.hypervisor.Announcer;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.DefinitionPath;
+import io.drover.model.Grounds;
+import io.drover.model.Takeover;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.node.port.Permit;
+import io.drover.sim.world.FileTask;
+import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimHypervisor.Done;
+import io.drover.sim.world.SimRegistrations;
+import io.drover.sim.world.World;
+import java.util.HashSet;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Connects the production {@link FailoverFiles} to a simulated Hyper-V host, in the order in which the Hyper-V adapter calls
+ * the two. It lives as long as its agent.
+ */
+final class AgentFailovers {
+    /** How long a background copy of memory-sized files takes, in nanoseconds. */
+    private static final long COPY_TIME = 800_000_000L;
+
+    private final World world;
+    private final Machine machine;
+    private final SimRegistrations registrations;
+    private final CopyQueue<Takeover.Result> takeoverCopies;
+    private final CopyQueue<RetirementFindings> retirementCopies;
+
+    /** The VMs that are being tidied, or whose definitions are being moved. */
+    private final Set<VmId> busy = new HashSet<>();
+
+    AgentFailovers(World world, Machine machine) {
+        this.world = world;
+        this.machine = machine;
+        this.registrations = machine.hypervisor().registrations();
+        Consumer<Runnable> worker = copy -> machine.agent().after(COPY_TIME, copy);
+        this.takeoverCopies = new CopyQueue<>(machine.clock()::read, worker);
+        this.retirementCopies = new CopyQueue<>(machine.clock()::read, worker);
+    }
+
+    void takeOver(Takeover request, Consumer<Takeover.Result> result, Done done) {
+        VmSpec vm = request.vm();
+        Done requesting = failed -> {
+            if (failed.filter(why -> why.kind() == Kind.STORAGE_LOCKED).isPresent()) {
+                world.storage().request(vm.id());
+            }
+            done.accept(failed);
+        };
+        Function<FileTask, Takeover.Result> work = queued(takeoverCopies, vm, request.generation(), (task, monitor) -> {
+            Takeover withDisk =
+                    new Takeover(task.vm(), request.generation(), request.awaitsHandOver(), request.mayRename());
+            Takeover.Result found = task.files().takeOver(withDisk, machine.id().value(), Rehearsed.NEVER, monitor);
+            task.check(found);
+            return found;
+        });
+        registrations.query(
+                machine.agent(), then(done, () -> run(vm, work, requesting, result.andThen(succeed(done)))));
+    }
+
+    void locate(VmSpec vm, Consumer<Takeover.Result> result, Done done) {
+        run(vm, task -> task.files().locate(task.vm()), done, result.andThen(succeed(done)));
+    }
+
+    /** Does the work on the share before and after a start, which is given the definition to use. */
+    void start(VmSpec vm, BiConsumer<VmSpec, Done> start, Done done) {
+        Optional<VmSpec> here = registrations.registered(vm.id());
+        Optional<DefinitionPath> copy = DefinitionPath.of(vm.definition()).filter(DefinitionPath::isCopy);
+        Done started = copy.isEmpty()
+                ? done
+                : then(done, () -> perform(vm, task -> task.files().noteStart(copy.get(), FirstStart.DONE), done));
+        if (!world.hasRegistrations() || machine.hypervisor().isExecuting(vm.id())) {
+            start.accept(vm, done);
+        } else if (here.isPresent()) {
+            VmSpec known =
+                    vm.definition().isEmpty() ? vm.withDefinition(here.get().definition()) : vm;
+            unlessSuperseded(vm.id(), () -> start.accept(known, started), done);
+        } else if (copy.isPresent()) {
+            perform(vm, this::prepareImport, then(done, () -> start.accept(vm, started)));
+        } else if (vm.definition().isEmpty()) {
+            run(
+                    vm,
+                    task -> task.files().latest(vm.id(), task.vm().definition()),
+                    done,
+                    found -> start.accept(vm.withDefinition(found), done));
+        } else {
+            start.accept(vm, done);
+        }
+    }
+
+    private void prepareImport(FileTask task) {
+        task.files().prepareImport(task.vm(), CopyMonitor.FORBID);
+        task.once(() -> registrations.separateCheckpoints(task.vm()))
+                .ifPresent(folder -> task.files().fetchCheckpoints(task.vm(), folder));
+    }
+
+    /** Makes a call that runs a registered VM, unless its definition has been replaced. */
+    void unlessSuperseded(VmId vm, Runnable call, Done done) {
+        registrations
+                .registered(vm)
+                .filter(unused -> world.hasRegistrations())
+                .ifPresentOrElse(
+                        here -> perform(
+                                here, task -> task.files().refuseSuperseded(vm, here.definition()), then(done, call)),
+                        call);
+    }
+
+    void retire(VmSpec vm, boolean isHostNeeded, Announcer acts, Done done) {
+        StaleRegistration stale = registrations.describe(vm.id(), isHostNeeded).orElse(null);
+        if (stale == null) {
+            registrations.query(machine.agent(), done);
+        } else if (!DefinitionPath.areRelated(stale.definition().file(), vm.definition())) {
+            done.accept(Optional.of(new HypervisorException(Kind.REFUSED, "it is not of an earlier definition", "")));
+        } else if (isHostNeeded) {
+            run(
+                    vm,
+                    queued(
+                            retirementCopies,
+                            vm,
+                            0,
+                            (task, monitor) -> task.files().examine(task.vm(), stale, monitor)),
+                    done,
+                    outdated -> remove(vm, stale, acts, done));
+        } else {
+            remove(vm, stale, acts, done);
+        }
+    }
+
+    private void remove(VmSpec vm, StaleRegistration stale, Announcer acts, Done done) {
+        Done removed = then(done, () -> perform(vm, task -> task.files().renameIfReplaced(stale.definition()), done));
+        Consumer<FileTask> examine = task -> {
+            task.files().examine(task.vm(), stale, CopyMonitor.FORBID).requireRemovable();
+            announcer(task, acts).aboutTo("its stale registration is removed", Grounds.REGISTRATION_RETIRED);
+        };
+        perform(vm, examine, then(done, () -> registrations.remove(machine.agent(), vm.id(), removed)));
+    }
+
+    void separate(VmSpec vm, long generation, Done done) {
+        alone(
+                vm,
+                done,
+                ended -> run(
+                        vm,
+                        task -> task.files()
+                                .announceMove(
+                                        task.vm(), generation, machine.id().value()),
+                        ended,
+                        target -> registrations.moveDefinition(machine.agent(), vm, target, ended)));
+    }
+
+    void tidy(VmSpec vm, long generation, Announcer acts, Done done) {
+        String folder = DefinitionPath.of(vm.definition()).orElseThrow().folder();
+        Consumer<FileTask> tidy = task -> {
+            if (task.files().hasFailedOver(task.vm()) && task.once(() -> registrations.has(vm))) {
+                task.files().tidy(task.vm(), generation, folder::equalsIgnoreCase, announcer(task, acts));
+            }
+        };
+        alone(vm, done, ended -> perform(vm, tidy, ended));
+    }
+
+    private void alone(VmSpec vm, Done done, Consumer<Done> work) {
+        if (busy.add(vm.id())) {
+            work.accept(failed -> {
+                busy.remove(vm.id());
+                done.accept(failed);
+            });
+        } else {
+            done.accept(Optional.empty());
+        }
+    }
+
+    private static Announcer announcer(FileTask task, Announcer acts) {
+        return (act, grounds) -> task.once(() -> {
+            try {
+                acts.aboutTo(act, grounds);
+                return act;
+            } catch (Permit.GoneException e) {
+                throw new HypervisorException(Kind.REFUSED, "no lease", "", e);
+            }
+        });
+    }
+
+    /** Returns work that the queue repeats as a task of its own, if it needs a long copy. */
+    private <T> Function<FileTask, T> queued(
+            CopyQueue<T> queue, VmSpec vm, long generation, BiFunction<FileTask, CopyMonitor, T> work) {
+        return task -> queue.run(
+                vm,
+                generation,
+                monitor -> work.apply(
+                        monitor.equals(CopyMonitor.FORBID) ? task : new FileTask(machine.hypervisor(), vm), monitor));
+    }
+
+    /** Runs file work. Only a failure ends the call. */
+    private <T> void run(VmSpec vm, Function<FileTask, T> work, Done done, Consumer<T> next) {
+        FileTask task = new FileTask(machine.hypervisor(), vm);
+        task.run(() -> work.apply(task), next, failure -> done.accept(Optional.of(failure)));
+    }
+
+    private void perform(VmSpec vm, Consumer<FileTask> work, Done done) {
+        Function<FileTask, FileTask> returning = task -> {
+            work.accept(task);
+            return task;
+        };
+        run(vm, returning, done, succeed(done));
+    }
+
+    private static <T> Consumer<T> succeed(Done done) {
+        return unused -> done.accept(Optional.empty());
+    }
+
+    /** Returns a callback that continues after a success, and ends the call after a failure. */
+    private static Done then(Done done, Runnable next) {
+        return failed -> failed.ifPresentOrElse(unused -> done.accept(failed), next);
+    }
+}

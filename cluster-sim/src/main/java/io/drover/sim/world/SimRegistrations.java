@@ -1,0 +1,237 @@
+package io.drover.sim.world;
+
+import static io.drover.sim.world.SimHypervisor.failure;
+
+import io.drover.hyperv.takeover.StaleRegistration;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.ClosedHandles;
+import io.drover.model.DefinitionPath;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.VmId;
+import io.drover.model.VmSpec;
+import io.drover.sim.kernel.Program;
+import io.drover.sim.world.SimHypervisor.Done;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** How a simulated Hyper-V host loads, moves and removes the definitions of its VMs. */
+public final class SimRegistrations {
+    /** For how many nanoseconds a removal without an answer bars its host. */
+    private static final long LATE_EFFECT = 120_000_000_000L;
+
+    /** A removal, with the registration as it was when that was asked for. */
+    private record Removal(GuestStatus registration, long until) {}
+
+    private final SimHypervisor host;
+    private final HypervisorCalls calls;
+    private final Map<VmId, Removal> removals = new TreeMap<>();
+
+    SimRegistrations(SimHypervisor host, HypervisorCalls calls) {
+        this.host = host;
+        this.calls = calls;
+    }
+
+    private HypervFiles files() {
+        return host.world.files();
+    }
+
+    /** Returns a VM as this host has it registered, with the path of its definition. */
+    public Optional<VmSpec> registered(VmId vm) {
+        return Optional.ofNullable(host.guest(vm))
+                .map(guest -> guest.spec.withDefinition(SimDefinitions.pathOf(guest.spec)));
+    }
+
+    /** Returns whether this host has a VM registered with this very definition. */
+    public boolean has(VmSpec vm) {
+        Guest guest = host.guest(vm.id());
+        return guest != null && SimDefinitions.pathOf(guest.spec).equals(SimDefinitions.pathOf(vm));
+    }
+
+    /** Makes a query that changes nothing, and may fail or hang like any call. */
+    public void query(Program caller, Done done) {
+        calls.call(caller, calls.quickTime(), done, Optional::empty);
+    }
+
+    /** Returns the folder of checkpoints that an import would reveal, unless that lies beside the definition. */
+    public Optional<String> separateCheckpoints(VmSpec vm) {
+        return files().read(vm)
+                .map(VmConfiguration::checkpointRoot)
+                .filter(root -> !root.isEmpty())
+                .map(root -> root + "\\Snapshots");
+    }
+
+    /** Describes a registration as a host does that has had no rehearsal. One without its definition names no disks. */
+    public Optional<StaleRegistration> describe(VmId vm, boolean isHostNeeded) {
+        return Optional.ofNullable(host.guest(vm)).map(guest -> {
+            boolean isCritical = files().read(guest.spec).isEmpty();
+            return new StaleRegistration(
+                    HypervFiles.definitionOf(guest.spec),
+                    isCritical ? List.of() : files().mergeableDisks(guest),
+                    guest.hasMemory() || !guest.busyWith.isEmpty(),
+                    false,
+                    isCritical,
+                    false,
+                    isHostNeeded);
+        });
+    }
+
+    /** Returns whether this host has a stale registration whose removal would merge checkpoints. */
+    public boolean isBarredByCheckpoints(VmSpec recorded) {
+        Guest guest = host.guest(recorded.id());
+        return guest != null && !files().mergeableDisks(guest).isEmpty() && !has(recorded);
+    }
+
+    /** Notes that the host has lost its power with a VM registered. */
+    void dies(Guest guest) {
+        if (guest.holdsDisks() && host.shares().serves(guest)) {
+            keepTimeUntil(host.world
+                    .storage()
+                    .fileServer()
+                    .keep(guest.spec.id(), host.self, SimDefinitions.pathOf(guest.spec), host.kernel.now()));
+        }
+    }
+
+    /** A pending event keeps the time until then from being skipped. */
+    private void keepTimeUntil(long end) {
+        if (end > host.kernel.now()) {
+            host.kernel.after(end - host.kernel.now(), () -> {});
+        }
+    }
+
+    /** Asks the file server to close the handles of the host that a VM's record describes. */
+    public ClosedHandles closeHandles(VmSpec vm) {
+        return host.machine.reachesStorage() && host.shares().opens(vm)
+                ? host.world.storage().fileServer().close(vm.id(), vm.traits().host(), host.kernel.now())
+                : ClosedHandles.refused("the file server does not answer");
+    }
+
+    boolean areKeptForTheDead(VmId vm) {
+        return host.world.storage().fileServer().keptFor(vm, host.kernel.now()).isPresent();
+    }
+
+    /** Returns whether a VM's definition and state files exist, whatever their age. */
+    boolean hasFiles(VmSpec vm) {
+        return !host.world.hasRegistrations()
+                || (files().read(vm).isPresent()
+                        && VmConfiguration.ENDINGS.stream()
+                                .map(HypervFiles.definitionOf(vm)::beside)
+                                .allMatch(host.world.storage().fileServer()::has));
+    }
+
+    Optional<HypervisorException> refusalToStart(VmSpec vm) {
+        if (!host.world.hasRegistrations()) {
+            return Optional.empty();
+        } else if (host.guest(vm.id()) != null && !has(vm)) {
+            return failure(Kind.REFUSED, host.self + " has another copy of VM '" + vm.id() + "'");
+        } else if (files().read(vm).isEmpty()) {
+            return failure(
+                    has(vm) ? Kind.REFUSED : Kind.STORAGE_UNREACHABLE,
+                    "the definition of VM '" + vm.id() + "' is missing");
+        }
+        return bar(vm.id()).flatMap(why -> failure(Kind.STORAGE_LOCKED, why));
+    }
+
+    /**
+     * Called when a guest starts or is restored from its files.
+     *
+     * @param isLate see {@link Truth#executes}. Such a start outdates no other definition, because no lease prevents it
+     */
+    void loads(Guest guest, boolean isLate) {
+        if (!host.world.hasRegistrations()) {
+            return;
+        }
+        VmSpec vm = guest.spec;
+        Optional<String> flaw = files().flaw(vm);
+        host.world
+                .truth()
+                .usesFiles(
+                        FileRule.STARTS_FROM_CURRENT_FILES,
+                        flaw.map(text -> vm.id() + " starts on " + host.self + ", although " + text),
+                        isLate);
+        if (flaw.isEmpty() && !isLate) {
+            VmConfiguration loaded = HypervFiles.asImported(files().current(vm), HypervFiles.definitionOf(vm));
+            files().write(vm, loaded.checkpointRoot(), loaded.checkpoints());
+        }
+        guest.configuration =
+                files().read(vm).map(found -> HypervFiles.asImported(found, HypervFiles.definitionOf(vm)));
+    }
+
+    /** Removes a registration. Like Hyper-V's, the call names only the VM, and hits whatever it finds. */
+    public void remove(Program caller, VmId vm, Done done) {
+        Guest guest = host.guest(vm);
+        Optional<Removal> earlier = Optional.ofNullable(removals.get(vm));
+        if (guest != null) {
+            removals.put(vm, new Removal(host.status(guest).in(GuestState.OFF), host.kernel.now() + LATE_EFFECT));
+        }
+        keepTimeUntil(host.kernel.now() + LATE_EFFECT);
+        Done answered = failed -> {
+            if (failed.filter(why -> why.kind() == Kind.UNREACHABLE).isEmpty()) {
+                removals.compute(vm, (unused, own) -> earlier.orElse(null));
+            }
+            done.accept(failed);
+        };
+        calls.call(caller, calls.startTime(), answered, () -> destroy(vm));
+    }
+
+    /** Assumes the worst of Hyper-V: it deletes and merges by its cached configuration, and no lock prevents that. */
+    private Optional<HypervisorException> destroy(VmId vm) {
+        Guest guest = host.guest(vm);
+        if (guest == null || guest.hasMemory()) {
+            return failure(Kind.REFUSED, "cannot remove VM '" + vm + "' from " + host.self);
+        }
+        DefinitionPath definition = HypervFiles.definitionOf(guest.spec);
+        host.world.truth().deletesDefinition(vm, host.self, definition.file());
+        List<String> deleted = new ArrayList<>(files().mergeableDisks(guest));
+        guest.configuration.ifPresent(
+                cached -> deleted.addAll(cached.filesAt(definition).keySet()));
+        deleted.forEach(file -> files().delete(guest.spec, file, host.self));
+        host.remove(guest, "is retired");
+        return Optional.empty();
+    }
+
+    /** Returns why the host takes no VM of this name now. */
+    Optional<String> bar(VmId vm) {
+        return Optional.ofNullable(removals.get(vm))
+                .filter(removal -> host.kernel.now() < removal.until)
+                .map(removal -> "a removal of VM '" + vm + "' may be under way on " + host.self);
+    }
+
+    /** Returns the registrations that are gone but may yet be removed. */
+    List<GuestStatus> lingering() {
+        return removals.isEmpty()
+                ? List.of()
+                : removals.entrySet().stream()
+                        .filter(each -> host.guest(each.getKey()) == null
+                                && bar(each.getKey()).isPresent())
+                        .map(each -> each.getValue().registration)
+                        .toList();
+    }
+
+    /** Moves the definition of a guest that runs. */
+    public void moveDefinition(Program caller, VmSpec vm, DefinitionPath target, Done done) {
+        calls.callOn(vm.id(), caller, calls.startTime(), done, () -> {
+            Guest guest = host.guest(vm.id());
+            if (guest == null || !has(vm) || !canChangeFiles(guest) || !host.hasWorkingDisks(vm.id())) {
+                return failure(Kind.REFUSED, "cannot move the definition of VM '" + vm.id() + "'");
+            }
+            files().move(guest, target);
+            host.become(guest, guest.state, "has its definition moved");
+            return Optional.empty();
+        });
+    }
+
+    /** Returns whether a guest is idle, and this host reaches its files. */
+    boolean canChangeFiles(Guest guest) {
+        return guest.sending == null
+                && guest.busyWith.isEmpty()
+                && host.machine.isAwake()
+                && host.machine.reachesStorage()
+                && host.shares().opens(guest.spec)
+                && hasFiles(guest.spec);
+    }
+}

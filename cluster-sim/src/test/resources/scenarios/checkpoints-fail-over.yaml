@@ -1,0 +1,22 @@
+name: checkpoints fail over, and the old host is free once they are deleted
+nodes: [{name: node1}, {name: node2}, {name: node3, witness: true}]
+registrations: true
+atomicSwitchOver: true
+featureLevel: 7
+settings: {failover.quarantineAfter: 0, failover.closeHandles: true}
+vms:
+  - {name: db, owner: node1}
+  - {name: web, owner: node1}
+timeline:
+  - {at: 5s, files: {vm: db, action: checkpoint}}
+  - {at: 5s, files: {vm: web, action: checkpoint-elsewhere}}
+  - {at: 10s, power: {node: node1, on: false}}
+  - {at: 35s, power: {node: node1, on: true}}
+  - {at: 90s, files: {vm: db, action: delete-checkpoints}}
+  - {at: 90s, files: {vm: web, action: delete-checkpoints}}
+  - {at: 120s, power: {node: node2, on: false}}
+until: 150s
+expect:
+  vms:
+    db: {node: node1, state: running, restarts: 2}
+    web: {node: node1, state: running, restarts: 2}
