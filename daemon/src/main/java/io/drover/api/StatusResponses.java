@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
+import io.drover.engine.coordinator.status.FailoverAdvice;
 import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.Validation;
@@ -103,6 +104,7 @@ public final class StatusResponses {
         FaultMessages.setProblems(answer, diagnosis.problems());
         FaultMessages.setNews(answer, diagnosis.news());
         answer.addAllAdvice(Advice.of(view));
+        FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);
         answer.setHealth(
                 diagnosis.problems().isEmpty()
                         ? ClusterHealth.CLUSTER_HEALTH_HEALTHY
@@ -113,6 +115,7 @@ public final class StatusResponses {
     private static io.drover.proto.v1.Outlook toProto(Validation.Outlook outlook) {
         io.drover.proto.v1.Outlook.Builder message = io.drover.proto.v1.Outlook.newBuilder();
         outlook.obstacle().map(ObstacleCodec::toProto).ifPresent(message::setObstacle);
+        outlook.estimate().map(EstimateCodec::toProto).ifPresent(message::setEstimate);
         return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))
                 .setWhy(outlook.why())

@@ -8,6 +8,7 @@ import io.drover.api.json.ProtoJson;
 import io.drover.api.json.ProtoWords;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.output.Colour;
+import io.drover.cli.output.EstimateView;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RehearsalView;
 import io.drover.cli.output.Table;
@@ -20,6 +21,7 @@ import io.drover.model.ObstacleKind;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.FailoverAdvice;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListRehearsalsRequest;
 import io.drover.proto.v1.NodeStatus;
@@ -31,6 +33,8 @@ import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -39,6 +43,7 @@ import picocli.CommandLine.Parameters;
         name = "validate",
         description = {
             "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
+            "Estimates each VM's failover time, and says what would shorten it. That advice does not change the exit code.",
             "For Hyper-V hosts it also shows whether and when they were rehearsed.",
             "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, or no VM would start after a power failure."
         })
@@ -75,12 +80,24 @@ final class ValidateCommand extends BaseCommand.Client {
                 .map(Fault::text)
                 .toList();
         List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
+        List<FailoverAdvice> advice = adviceFor(vms, status);
         program()
                 .printer()
-                .print(() -> tree(vms, hosts, problems, rehearsals), () -> lines(vms, hosts, problems, rehearsals));
+                .print(
+                        () -> tree(vms, hosts, problems, rehearsals, advice),
+                        () -> lines(vms, hosts, problems, rehearsals, advice));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && hosts.stream().allMatch(host -> host.getDrain().getPossible());
         return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private static List<FailoverAdvice> adviceFor(List<VmStatus> vms, GetStatusResponse status) {
+        Set<String> ids = vms.stream()
+                .flatMap(vm -> vm.getFailover().getEstimate().getAdviceList().stream())
+                .collect(Collectors.toSet());
+        return status.getFailoverAdviceList().stream()
+                .filter(advice -> ids.contains(advice.getId()))
+                .toList();
     }
 
     /** Rehearsals do not change the verdict, so an agent that cannot tell of them is no failure. */
@@ -112,7 +129,11 @@ final class ValidateCommand extends BaseCommand.Client {
     }
 
     private static JsonNode tree(
-            List<VmStatus> vms, List<NodeStatus> hosts, List<String> problems, List<RehearsalResult> rehearsals) {
+            List<VmStatus> vms,
+            List<NodeStatus> hosts,
+            List<String> problems,
+            List<RehearsalResult> rehearsals,
+            List<FailoverAdvice> advice) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         ArrayNode ofVms = tree.putArray("vms");
         vms.forEach(vm -> ofVms.addObject()
@@ -124,11 +145,16 @@ final class ValidateCommand extends BaseCommand.Client {
                 host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
         problems.forEach(tree.putArray("problems")::add);
         tree.set("rehearsals", ProtoJson.array(rehearsals));
+        tree.set("advice", ProtoJson.array(advice));
         return tree;
     }
 
     private List<String> lines(
-            List<VmStatus> vms, List<NodeStatus> hosts, List<String> problems, List<RehearsalResult> rehearsals) {
+            List<VmStatus> vms,
+            List<NodeStatus> hosts,
+            List<String> problems,
+            List<RehearsalResult> rehearsals,
+            List<FailoverAdvice> advice) {
         Table ofVms = new Table()
                 .column("VM")
                 .column("NODE")
@@ -158,6 +184,7 @@ final class ValidateCommand extends BaseCommand.Client {
         }
         lines.addAll(RehearsalView.results(
                 rehearsals, program().surroundings().zone(), program().printer().colours()));
+        lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
         problems.forEach(problem -> lines.addAll(List.of("", problem)));
         return lines;
     }

@@ -3,6 +3,7 @@ package io.drover.hypervisor;
 import io.drover.model.ClosedHandles;
 import io.drover.model.HandleAccess;
 import io.drover.model.RoleRemoval;
+import io.drover.model.StorageFacts;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.VmSpec;
@@ -10,6 +11,7 @@ import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsOrder;
 import io.drover.model.WindowsRole;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 
 /**
@@ -67,6 +69,9 @@ public interface HostManagement {
 
     /** Clears away the earlier definitions of a VM that runs here, and the checkpoints of backups that were broken off. */
     void tidy(VmSpec vm, long generation, Announcer acts);
+
+    /** Measures these shares, and the state files of the VMs in the last survey. Changes nothing, and opens no VM's file. */
+    StorageFacts inspectStorage(Set<String> shares);
 
     /** Returns the Windows failover cluster that the host is in, or may be in. Does not throw. */
     Optional<WindowsCluster> windowsCluster();

@@ -30,10 +30,11 @@ public record HostAbilities(
         Set<String> unread,
         Set<VmId> copies,
         Map<VmId, String> retired,
-        Optional<LocalFolder> localFolder)
+        Optional<LocalFolder> localFolder,
+        FailoverFacts failover)
         implements HostAbilitiesBuilder.With {
-    public static final HostAbilities UNKNOWN =
-            new HostAbilities("", Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Map.of(), Optional.empty());
+    public static final HostAbilities UNKNOWN = new HostAbilities(
+            "", Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Map.of(), Optional.empty(), FailoverFacts.UNKNOWN);
 
     public HostAbilities {
         offers = Map.copyOf(offers);

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.NodeOrders;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.model.AbilityReport;
+import io.drover.model.FailoverFacts;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
@@ -19,6 +20,7 @@ import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalNote;
 import io.drover.model.RenewalSeen;
 import io.drover.model.ResourceReport;
+import io.drover.model.StorageFacts;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.node.guests.GuestKeeper;
@@ -58,6 +60,7 @@ final class Reporting {
     private final StorageMoves storageMoves;
     private final HostLeave leave;
     private final ShareChecks shares;
+    private final Optional<StorageInspections> storage;
     private final DeviceTests devices;
     private final LoadAverages guestLoads = new LoadAverages();
     private final LocalRoom localRoom;
@@ -103,6 +106,7 @@ final class Reporting {
         this.leave = leave;
         this.localRoom = new LocalRoom(loop, ports.guests(), self.localFolder());
         this.shares = new ShareChecks(loop, ports.guests());
+        this.storage = ports.guests().management().map(host -> new StorageInspections(loop, host::inspectStorage));
         this.devices = new DeviceTests(
                 self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
         this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
@@ -231,6 +235,13 @@ final class Reporting {
         return lastSent;
     }
 
+    private FailoverFacts failoverFacts() {
+        return new FailoverFacts(
+                lease.keeper().requestedLength(),
+                neighbours.coordinator().filter(ports.power().nodes()::contains).isPresent(),
+                storage.map(StorageInspections::latest).orElse(StorageFacts.UNKNOWN));
+    }
+
     private void send(NodeReport report) {
         lastSent = Optional.of(report);
         Optional<NodeOrders> own = seat.heard(report);
@@ -249,6 +260,7 @@ final class Reporting {
     private void obey(NodeOrders orders) {
         answered.run();
         shares.check(orders.shares(), orders.disks());
+        storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));
         if (!orders.identifiers().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Named(orders.identifiers())));
@@ -328,7 +340,9 @@ final class Reporting {
                         lease.keeper().clockAhead(),
                         devices.faults()),
                 new AbilityReport(
-                        shares.addTo(keeper.abilities()).withLocalFolder(localRoom.latest()),
+                        shares.addTo(keeper.abilities())
+                                .withLocalFolder(localRoom.latest())
+                                .withFailover(failoverFacts()),
                         FeatureLevel.NEWEST,
                         true,
                         !ports.moves().hasRegistrations(),

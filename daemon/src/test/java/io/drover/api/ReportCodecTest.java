@@ -6,23 +6,29 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.AbilityReport;
 import io.drover.model.DiskAccess;
+import io.drover.model.FailoverFacts;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestWait;
+import io.drover.model.HandleAccess;
 import io.drover.model.HealthLevel;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.ShareReach;
+import io.drover.model.StorageFacts;
+import io.drover.model.StorageFacts.ShareFacts;
 import io.drover.model.UsualReport;
 import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.proto.v1.ReportRequest;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -47,6 +53,28 @@ class ReportCodecTest {
 
             assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
         }
+    }
+
+    @Test
+    void carriesTheFactsForEstimatesAndTellsAFullShareFromAnUnmeasuredOne() {
+        StorageFacts storage = new StorageFacts(
+                Map.of(
+                        "full",
+                                new ShareFacts(
+                                        HandleAccess.Status.DENIED, HandleAccess.ServerKind.SAMBA, OptionalLong.of(0)),
+                        "unmeasured",
+                                new ShareFacts(
+                                        HandleAccess.Status.ALLOWED,
+                                        HandleAccess.ServerKind.WINDOWS,
+                                        OptionalLong.empty())),
+                Map.of("GUID", 16L << 30));
+        HostAbilities host =
+                HostAbilities.UNKNOWN.withFailover(new FailoverFacts(Duration.ofSeconds(14), true, storage));
+        NodeReport report = UsualReport.of(NODE, 1)
+                .abilities(new AbilityReport(host, 1, true, false, "hyperv", false, true, false))
+                .build();
+
+        assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
     }
 
     private static NodeReport with(GuestWait wait, String evidence, ProbeStatus.Finding finding) {

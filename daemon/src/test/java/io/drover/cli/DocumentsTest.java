@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.model.Cause;
 import io.drover.model.ClusterSettings;
 import io.drover.model.EventKind;
+import io.drover.model.FailoverAdviceKind;
 import io.drover.model.FaultKind;
 import io.drover.model.FaultRemedy;
 import io.drover.model.Grounds;
@@ -17,6 +18,7 @@ import io.drover.model.Limits;
 import io.drover.model.ObstacleKind;
 import io.drover.model.RefusalCode;
 import io.drover.model.SettingTable;
+import io.drover.model.UnknownWait;
 import io.drover.model.VmSpec;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.DiscoveredVm;
@@ -139,7 +141,9 @@ class DocumentsTest {
                 EventKind.class,
                 Grounds.class,
                 ObstacleKind.class,
-                RefusalCode.class)) {
+                RefusalCode.class,
+                UnknownWait.class,
+                FailoverAdviceKind.class)) {
             String source =
                     Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
             text.append("\n## " + type.getSimpleName() + "\n\n| Label | Meaning |\n|---|---|\n");

@@ -7,6 +7,7 @@ import io.drover.model.ClosedHandles;
 import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.StorageFacts;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.VmSpec;
@@ -19,6 +20,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
@@ -45,6 +47,11 @@ class WindowsNodeTest {
                     .toList();
             seen = CompletableFuture.completedFuture(Optional.of(new WindowsCluster(
                     "HV1", "WIN", List.of(new WindowsCluster.Part("hv1", state)), own, List.of(), "")));
+        }
+
+        @Override
+        public CompletionStage<StorageFacts> inspectStorage(Set<String> shares) {
+            throw new AssertionError();
         }
 
         @Override

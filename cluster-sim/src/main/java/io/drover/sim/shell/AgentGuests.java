@@ -15,6 +15,7 @@ import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.StorageFacts;
 import io.drover.model.StoragePlan;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
@@ -33,6 +34,7 @@ import io.drover.sim.world.SimHypervisor;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
@@ -256,6 +258,11 @@ final class AgentGuests implements Guests, GuestMoves {
             CompletableFuture<Void> ended = new CompletableFuture<>();
             failovers.tidy(vm, generation, acts, completing(ended));
             return ended;
+        }
+
+        @Override
+        public CompletionStage<StorageFacts> inspectStorage(Set<String> shares) {
+            return CompletableFuture.completedStage(StorageFacts.UNKNOWN);
         }
 
         @Override

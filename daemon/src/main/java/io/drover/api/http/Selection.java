@@ -50,7 +50,7 @@ record Selection(String view, String filter, String sort, int page) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         GetStatusResponse.Builder shown =
                 whole.toBuilder().clearNodes().clearVms().clearOperations().clearOpenNodes();
-        shown.clearProblems().clearProblemDetails().clearToDo();
+        shown.clearProblems().clearProblemDetails().clearToDo().clearFailoverAdvice();
         shown.getSettingsBuilder().clearRules();
         tree.set("failovers", Failovers.of(whole));
         tree.put("openNodes", whole.getOpenNodesCount()).setAll(Headline.of(whole));

@@ -42,6 +42,7 @@ public final class VmDetails {
             details.line(
                     "failover",
                     outlook.getPossible() ? "to " + outlook.getTarget() : "not possible: " + outlook.getWhy());
+            details.line("failover time", outlook.hasEstimate() ? EstimateView.summary(outlook.getEstimate()) : "");
         }
         details.line("drained from", vm.getDrainedFrom());
 

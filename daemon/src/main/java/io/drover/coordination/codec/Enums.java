@@ -10,6 +10,7 @@ import io.drover.model.ErrorKind;
 import io.drover.model.FailbackMode;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
+import io.drover.model.HandleAccess;
 import io.drover.model.HealthLevel;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveKind;
@@ -70,6 +71,10 @@ public final class Enums {
             new EnumMapping<>(Need.Kind.class, io.drover.proto.v1.NeedKind.class);
     public static final EnumMapping<OutsideAct.Kind, io.drover.proto.v1.OutsideActKind> OUTSIDE_ACT =
             new EnumMapping<>(OutsideAct.Kind.class, io.drover.proto.v1.OutsideActKind.class);
+    public static final EnumMapping<HandleAccess.Status, io.drover.proto.v1.HandleAccess> HANDLE_ACCESS =
+            new EnumMapping<>(HandleAccess.Status.class, io.drover.proto.v1.HandleAccess.class);
+    public static final EnumMapping<HandleAccess.ServerKind, io.drover.proto.v1.FileServerKind> FILE_SERVER_KIND =
+            new EnumMapping<>(HandleAccess.ServerKind.class, io.drover.proto.v1.FileServerKind.class);
     public static final EnumMapping<LeaseState, io.drover.proto.v1.LeaseState> LEASE_STATE =
             new EnumMapping<>(LeaseState.class, io.drover.proto.v1.LeaseState.class);
     public static final EnumMapping<NodeState, io.drover.proto.v1.NodeState> NODE_STATE =

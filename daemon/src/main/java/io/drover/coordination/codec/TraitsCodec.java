@@ -1,6 +1,7 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.DiskAccess;
+import io.drover.model.FailoverFacts;
 import io.drover.model.HostAbilities;
 import io.drover.model.LocalFolder;
 import io.drover.model.Need;
@@ -52,6 +53,9 @@ public final class TraitsCodec {
         host.offers().forEach((kind, values) -> message.addOffers(toProto(kind, values)));
         host.disks().forEach((disk, access) -> message.putDisks(disk, Enums.DISK_ACCESS.toProto(access)));
         message.addAllUnread(host.unread());
+        if (!host.failover().equals(FailoverFacts.UNKNOWN)) {
+            message.setFailover(FailoverFactsCodec.toProto(host.failover()));
+        }
         host.copies().forEach(vm -> message.addCopies(vm.value()));
         host.retired().forEach((vm, why) -> message.putRetired(vm.value(), why));
         host.localFolder()
@@ -82,7 +86,8 @@ public final class TraitsCodec {
                         .collect(Collectors.toMap(each -> new VmId(each.getKey()), Map.Entry::getValue)),
                 message.getLocalFolder().isEmpty()
                         ? Optional.empty()
-                        : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())));
+                        : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())),
+                FailoverFactsCodec.fromProto(message.getFailover()));
     }
 
     /** Returns the shares sorted by name. */

@@ -17,6 +17,7 @@ import io.drover.model.ClosedHandles;
 import io.drover.model.DiskSpec;
 import io.drover.model.HandleAccess;
 import io.drover.model.HostedVm;
+import io.drover.model.StorageFacts;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.Vitals;
@@ -50,6 +51,8 @@ public final class HypervManagement implements HostManagement {
     private final Map<String, VmSpec> records = new ConcurrentHashMap<>();
     private final QuietGuests quiet = new QuietGuests(System::nanoTime);
     private volatile Optional<List<String>> switches = Optional.empty();
+    private final StorageInspector storage;
+    private volatile List<HostedVm> surveyed = List.of();
 
     public HypervManagement(
             HostCalls calls,
@@ -76,6 +79,7 @@ public final class HypervManagement implements HostManagement {
                 restart,
                 guid -> cluster.roles().containsKey(guid));
         this.lastPoll = lastPoll;
+        this.storage = new StorageInspector(calls, parts.files());
     }
 
     @Override
@@ -84,6 +88,7 @@ public final class HypervManagement implements HostManagement {
         definitions.doubt(survey.vms().stream()
                 .collect(Collectors.toMap(HostedVm::hypervisorId, HostedVm::definition, (one, other) -> one)));
         switches = Optional.of(List.copyOf(connections.names()));
+        surveyed = survey.vms();
         countRequests(survey.vms());
         return survey;
     }
@@ -172,6 +177,11 @@ public final class HypervManagement implements HostManagement {
     @Override
     public void tidy(VmSpec vm, long generation, Announcer acts) {
         takeovers.tidy(vm, generation, acts);
+    }
+
+    @Override
+    public StorageFacts inspectStorage(Set<String> shares) {
+        return storage.inspect(shares, surveyed, this::handleAccess);
     }
 
     @Override

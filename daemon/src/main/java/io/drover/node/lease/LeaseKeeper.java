@@ -70,6 +70,7 @@ public final class LeaseKeeper {
 
     private volatile LeaseCount count;
     private volatile boolean isSlow;
+    private volatile Duration requestedLength = Duration.ZERO;
 
     private volatile LeaseTerms terms;
     private volatile Runnable onChange = () -> {};
@@ -234,6 +235,7 @@ public final class LeaseKeeper {
         }
         inheritedFor = needed;
         holder.releaseTakes(release.now());
+        requestedLength = holder.wanted();
         isSlow = release.isTooLongFor(holder.terms(), loop.nanos());
         counted();
     }
@@ -283,6 +285,11 @@ public final class LeaseKeeper {
                 keep(next);
             }
         });
+    }
+
+    /** Returns the length of the lease that this node asks for; zero until it has looked at its guests. */
+    public Duration requestedLength() {
+        return requestedLength;
     }
 
     /** Returns the terms this node and its voter use. */

@@ -2,12 +2,14 @@ package io.drover.node.port;
 
 import io.drover.hypervisor.Announcer;
 import io.drover.model.ClosedHandles;
+import io.drover.model.StorageFacts;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
 import io.drover.model.VmSpec;
 import io.drover.model.WindowsCluster;
 import io.drover.model.WindowsOrder;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
 /** A node's interface to {@code hypervisor.HostManagement}. Stages fail as those of {@link Guests} do. */
@@ -31,4 +33,6 @@ public interface Management {
     CompletionStage<Optional<WindowsCluster>> windowsCluster();
 
     CompletionStage<Void> obey(WindowsOrder order);
+
+    CompletionStage<StorageFacts> inspectStorage(Set<String> shares);
 }

@@ -18,6 +18,7 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.StorageFacts;
 import io.drover.model.StoragePlan;
 import io.drover.model.Survey;
 import io.drover.model.Takeover;
@@ -37,6 +38,7 @@ import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionStage;
 
@@ -277,6 +279,11 @@ public final class HostGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Void> tidy(VmSpec vm, long generation, Announcer acts) {
             return on(checks, Permit.NOT_NEEDED, () -> host.tidy(vm, generation, acts));
+        }
+
+        @Override
+        public CompletionStage<StorageFacts> inspectStorage(Set<String> shares) {
+            return workers.call(() -> host.inspectStorage(shares));
         }
 
         @Override

@@ -16,6 +16,11 @@ const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${tex
 const needs = ({ traits }) =>
   (traits?.needs ?? []).filter(({ values }) => values.length).map(({ kind, values }) => `${words(kind)} ${values.join(" or ")}`);
 
+function failoverTime({ total, known, unknownWaits }) {
+  const estimated = known < 120 ? `${Math.ceil(known)} s` : duration(known);
+  return total ? `about ${estimated}` : `unknown: ${estimated} plus the wait for ${unknownWaits.join(" and ").replaceAll("_", " ")}`;
+}
+
 function about(vm, failover) {
   const move = vm.lastMigration;
   return facts({
@@ -23,6 +28,7 @@ function about(vm, failover) {
     Since: vm.since && time(vm.since),
     Care: [words(vm.care ?? "Protected"), vm.obstacle].filter(Boolean).join(": "),
     "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : badge("no", "warn")),
+    "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
     Priority: words(vm.priority),

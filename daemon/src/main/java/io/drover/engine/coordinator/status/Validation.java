@@ -64,14 +64,23 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
      *
      * @param target where a VM would go
      * @param obstacle empty if it is possible
+     * @param estimate how long it would take; only for a failover that is possible
      */
-    public record Outlook(Finding finding, Optional<NodeId> target, Optional<Obstacle> obstacle) {
+    public record Outlook(
+            Finding finding,
+            Optional<NodeId> target,
+            Optional<Obstacle> obstacle,
+            Optional<FailoverEstimate> estimate) {
         private static Outlook possible(Optional<NodeId> target) {
-            return new Outlook(Finding.POSSIBLE, target, Optional.empty());
+            return new Outlook(Finding.POSSIBLE, target, Optional.empty(), Optional.empty());
+        }
+
+        private Outlook with(FailoverEstimate time) {
+            return new Outlook(finding, target, obstacle, Optional.of(time));
         }
 
         private static Outlook not(Finding finding, Obstacle obstacle) {
-            return new Outlook(finding, Optional.empty(), Optional.of(obstacle));
+            return new Outlook(finding, Optional.empty(), Optional.of(obstacle), Optional.empty());
         }
 
         private static Outlook forbidden(Obstacle obstacle) {
@@ -98,11 +107,12 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         Round round = new Round(view);
         WhatIf losses = SpareRoom.failovers(round);
         WhatIf moves = new WhatIf(round.hosts(), round.affinity(), node -> leaving(view, node), 0);
+        FailoverEstimator estimator = new FailoverEstimator(view);
         Map<VmId, Outlook> failovers = new HashMap<>();
         Map<NodeId, Outlook> drains = new HashMap<>();
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
-                failovers.putAll(failovers(round, node.id(), losses));
+                failovers.putAll(failovers(round, node.id(), losses, estimator));
                 drains.put(node.id(), drain(view, node, moves));
             }
         }
@@ -115,10 +125,11 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return vm.phase()
                 .node()
                 .filter(node -> view.node(node).isPresent())
-                .map(node -> failovers(round, node, SpareRoom.failovers(round)).get(vm.id()));
+                .map(node -> failovers(round, node, SpareRoom.failovers(round), new FailoverEstimator(view))
+                        .get(vm.id()));
     }
 
-    private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses) {
+    private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses, FailoverEstimator estimator) {
         Map<VmId, WhatIf.Prospect> prospects = losses.prospectsOn(
                 node,
                 new StartRounds(
@@ -144,6 +155,11 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .filter(vm -> !vm.spec().startAfter().isEmpty()
                         && Objects.requireNonNull(alone.get(vm.id())).isPossible())
                 .forEach(vm -> heldBack(round, vm, alone).ifPresent(outlook -> outlooks.put(vm.id(), outlook)));
+        Map<VmId, NodeId> targets = new HashMap<>();
+        outlooks.forEach((vm, outlook) -> outlook.target().ifPresent(target -> targets.put(vm, target)));
+        estimator
+                .of(node, targets)
+                .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (unused, outlook) -> outlook.with(estimate)));
         return outlooks;
     }
 

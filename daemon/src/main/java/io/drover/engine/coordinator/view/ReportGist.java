@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.AbilityReport;
+import io.drover.model.FailoverFacts;
 import io.drover.model.HealthLevel;
 import io.drover.model.HealthReport;
 import io.drover.model.HostAbilities;
@@ -53,9 +54,10 @@ final class ReportGist {
     }
 
     private static AbilityReport of(AbilityReport said) {
-        HostAbilities host = said.host();
+        // No decision depends on the facts for estimates.
+        HostAbilities host = said.host().withFailover(FailoverFacts.UNKNOWN);
         if (host.shares().isEmpty() && host.localFolder().isEmpty()) {
-            return said;
+            return said.withHost(host);
         }
         Map<String, ShareReach> shares = new HashMap<>(host.shares());
         shares.replaceAll((share, reach) -> new ShareReach(reach.state(), Duration.ZERO));

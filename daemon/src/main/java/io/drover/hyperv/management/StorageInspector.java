@@ -1,0 +1,113 @@
+package io.drover.hyperv.management;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.files.ShareException;
+import io.drover.hyperv.files.ShareFiles;
+import io.drover.hyperv.guests.AllSettings;
+import io.drover.model.DefinitionPath;
+import io.drover.model.HandleAccess;
+import io.drover.model.HostedVm;
+import io.drover.model.Shares;
+import io.drover.model.StorageFacts;
+import io.drover.model.StorageFacts.ShareFacts;
+import java.io.IOException;
+import java.nio.file.NoSuchFileException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Measures the {@link StorageFacts}. It reads only attributes, which breaks no SMB lease. Blocks; thread-safe. */
+final class StorageInspector {
+    private static final Logger LOG = LoggerFactory.getLogger(StorageInspector.class);
+
+    private final HostCalls calls;
+    private final ShareFiles files;
+
+    StorageInspector(HostCalls calls, ShareFiles files) {
+        this.calls = calls;
+        this.files = files;
+    }
+
+    /** Inspects these shares, and those that hold the configuration of one of the host's VMs. */
+    StorageFacts inspect(Set<String> shares, List<HostedVm> vms, Function<String, HandleAccess> handleAccess) {
+        Map<String, List<DefinitionPath>> byShare = new HashMap<>();
+        shares.stream().filter(Shares::isShared).forEach(share -> byShare.put(share, new ArrayList<>()));
+        vms.stream()
+                .flatMap(vm -> DefinitionPath.of(vm.definition()).stream())
+                .forEach(path -> Shares.of(path.file())
+                        .ifPresent(share -> byShare.computeIfAbsent(share, unused -> new ArrayList<>())
+                                .add(path)));
+        Map<String, List<String>> checkpoints = vms.isEmpty() ? Map.of() : checkpointsByVm();
+        Map<String, ShareFacts> facts = new HashMap<>();
+        Map<String, Long> stateBytes = new HashMap<>();
+        byShare.forEach((share, definitions) -> {
+            HandleAccess access = handleAccess.apply(share);
+            facts.put(share, new ShareFacts(access.status(), access.server(), freeSpace(share)));
+            stateBytes.putAll(stateBytes(definitions, checkpoints));
+        });
+        return new StorageFacts(facts, stateBytes);
+    }
+
+    private Map<String, List<String>> checkpointsByVm() {
+        Map<String, List<String>> checkpoints = new HashMap<>();
+        AllSettings.byVm(
+                        calls,
+                        "Msvm_VirtualSystemSettingData",
+                        "VirtualSystemIdentifier",
+                        "VirtualSystemType = 'Microsoft:Hyper-V:Snapshot:Realized'")
+                .forEach((checkpoint, rows) -> rows.get(0)
+                        .text("VirtualSystemIdentifier")
+                        .ifPresent(vm -> checkpoints
+                                .computeIfAbsent(vm.toUpperCase(Locale.ROOT), unused -> new ArrayList<>())
+                                .add(checkpoint)));
+        return checkpoints;
+    }
+
+    private OptionalLong freeSpace(String share) {
+        try {
+            return OptionalLong.of(files.freeSpace(share));
+        } catch (IOException e) {
+            LOG.debug("cannot read the free space of {}: {}", share, e.getMessage());
+            return OptionalLong.empty();
+        }
+    }
+
+    /** Measures the VMs of one share. It stops if the share does not answer, because each VM would wait again. */
+    private Map<String, Long> stateBytes(List<DefinitionPath> definitions, Map<String, List<String>> checkpoints) {
+        Map<String, Long> sizes = new HashMap<>();
+        for (DefinitionPath definition : definitions) {
+            String guid = definition.identifier().toUpperCase(Locale.ROOT);
+            try {
+                long bytes = files.size(definition.beside("vmrs")) + sizeIfPresent(definition.beside("vmgs"));
+                for (String checkpoint : checkpoints.getOrDefault(guid, List.of())) {
+                    String name = definition.checkpoints() + "\\" + checkpoint;
+                    bytes += sizeIfPresent(name + ".vmrs") + sizeIfPresent(name + ".vmgs");
+                }
+                sizes.put(guid, bytes);
+            } catch (IOException e) {
+                LOG.debug("cannot measure the state files of {}: {}", definition.file(), e.getMessage());
+                if (e instanceof ShareException failure
+                        && (failure.kind() == ShareException.Kind.SLOW
+                                || failure.kind() == ShareException.Kind.UNREACHABLE)) {
+                    break;
+                }
+            }
+        }
+        return sizes;
+    }
+
+    private long sizeIfPresent(String file) throws IOException {
+        try {
+            return files.size(file);
+        } catch (NoSuchFileException e) {
+            return 0;
+        }
+    }
+}

@@ -1,0 +1,63 @@
+package io.drover.cli;
+
+import static io.drover.engine.coordinator.status.EstimatedCluster.vm;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.api.StatusResponses;
+import io.drover.engine.coordinator.status.EstimatedCluster;
+import io.drover.model.DiskSpec;
+import io.drover.model.HandleAccess;
+import io.drover.proto.v1.GetStatusResponse;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ValidateCommandTest {
+    @TempDir
+    private Path home;
+
+    private final EstimatedCluster cluster = new EstimatedCluster();
+
+    private GetStatusResponse.Builder status() {
+        return StatusResponses.of(cluster.view(), key -> Optional.empty());
+    }
+
+    private String succeed(GetStatusResponse.Builder status, String... arguments) throws IOException {
+        try (FakeCluster agent = new FakeCluster().status(status.build())) {
+            Run.Result result = new Run(home).agents(agent.address()).drover(arguments);
+            assertThat(result.exit()).as(result.out() + result.err()).isZero();
+            return result.out();
+        }
+    }
+
+    @Test
+    void adviceIsGivenOnceAndDoesNotFailTheValidation() throws IOException {
+        cluster.run(vm("a"), vm("b"));
+        cluster.report(HandleAccess.Status.DENIED, OptionalLong.of(0));
+
+        Golden.assertOutput("validate.txt", succeed(status(), "validate"));
+        Golden.assertOutput("validate.json", succeed(status(), "validate", "a", "-o", "json"));
+    }
+
+    @Test
+    void aNamedVmGetsOnlyItsOwnAdvice() throws IOException {
+        cluster.run(vm("a"), vm("b").withDisks(List.of(new DiskSpec("\\\\nas1\\vms\\b.vhdx", "vhdx"))));
+
+        assertThat(succeed(status(), "validate", "a")).contains("about 17 s").doesNotContain("nas1");
+        assertThat(succeed(status(), "validate", "b")).contains("unknown: 17 s", "nas1");
+        assertThat(succeed(status(), "vm", "show", "a")).containsPattern("failover time.*about 17 s");
+    }
+
+    @Test
+    void showsNoTimesIfTheCoordinatorIsTooOldToEstimateThem() throws IOException {
+        cluster.run(vm("a"));
+        GetStatusResponse.Builder older = status().clearFailoverAdvice();
+        older.getVmsBuilder(0).getFailoverBuilder().clearEstimate();
+
+        assertThat(succeed(older, "validate")).contains("to hv3").doesNotContain("FAILOVER TIME");
+    }
+}

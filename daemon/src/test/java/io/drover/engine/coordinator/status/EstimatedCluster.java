@@ -1,0 +1,69 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.ClusterSettings;
+import io.drover.model.DefinitionPath;
+import io.drover.model.DiskSpec;
+import io.drover.model.FailoverFacts;
+import io.drover.model.FeatureLevel;
+import io.drover.model.HandleAccess;
+import io.drover.model.HostAbilities;
+import io.drover.model.ShareReach;
+import io.drover.model.StorageFacts;
+import io.drover.model.StorageFacts.ShareFacts;
+import io.drover.model.VmSpec;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.OptionalLong;
+
+/** Three Hyper-V hosts with the settings of a new cluster, and one share on Samba. VMs fail over from hv2 to hv3. */
+public final class EstimatedCluster {
+    static final String SHARE = "\\\\fs\\vms";
+    static final long GIB = 1L << 30;
+
+    final ClusterModel model =
+            ClusterModel.of(3).settings(ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST));
+
+    public EstimatedCluster() {
+        report(HandleAccess.Status.ALLOWED, OptionalLong.empty());
+    }
+
+    /** Returns a VM of 2 GiB on the share. */
+    public static VmSpec vm(String name) {
+        return Specs.onlyOn(Specs.of(name, 2), "hv2", "hv3")
+                .withDisks(List.of(new DiskSpec(SHARE + "\\" + name + ".vhdx", "vhdx")))
+                .knownAs(name, new DefinitionPath(SHARE, name, "").file());
+    }
+
+    public void run(VmSpec... vms) {
+        List.of(vms).forEach(vm -> model.running(vm, "hv2"));
+    }
+
+    /** Has all hosts report this about the share. The VMs a and b have 1 GiB of state files each. */
+    public void report(HandleAccess.Status access, OptionalLong freeBytes) {
+        ShareFacts share = new ShareFacts(access, HandleAccess.ServerKind.SAMBA, freeBytes);
+        report(new FailoverFacts(
+                Duration.ZERO, false, new StorageFacts(Map.of(SHARE, share), Map.of("A", GIB, "B", GIB))));
+    }
+
+    void report(FailoverFacts facts) {
+        model.hosts()
+                .forEach((node, host) -> host.offers(HostAbilities.UNKNOWN
+                        .withComputer(node.value())
+                        .withShares(Map.of(SHARE, ShareReach.reachedIn(Duration.ofMillis(2))))
+                        .withFailover(facts)));
+    }
+
+    void set(String name, String value) {
+        model.settings(
+                ClusterSettings.SETTINGS.with(model.settings(), ClusterSettings.SETTINGS.parse(Map.of(name, value))));
+    }
+
+    /** Returns the view once all hosts have reported. */
+    public ClusterView view() {
+        return model.ticks(2).view();
+    }
+}
