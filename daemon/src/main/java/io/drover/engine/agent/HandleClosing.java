@@ -41,7 +41,7 @@ final class HandleClosing {
         private String reported = "";
     }
 
-    private record OpenCall(long id, Attempts attempts) {}
+    private record OpenCall(long id, Instant begunAt, Attempts attempts) {}
 
     private final CoreState core;
     private final Actions actions;
@@ -99,7 +99,7 @@ final class HandleClosing {
             boolean overSmb = core.settings.failover().closeHandles();
             actions.call(
                     vm, GuestCall.of(overSmb ? GuestCall.Kind.CLOSE_HANDLES : GuestCall.Kind.CLOSE_HANDLES_BY_WINRM));
-            calls.put(vm.id, new OpenCall(core.lastId(), attempts));
+            calls.put(vm.id, new OpenCall(core.lastId(), core.now, attempts));
             vm.evaluateBy(attempts.confirmedUntil);
         }
     }
@@ -142,7 +142,7 @@ final class HandleClosing {
         Attempts attempts = call.attempts();
         attempts.last = result;
         attempts.isStartReleased = true;
-        attempts.nextAt = core.in(RETRY);
+        attempts.nextAt = call.begunAt().plus(RETRY);
         if (result.obstacle().isEmpty()) {
             noDelayUntil = Instant.MIN;
         } else if (vm.startWait.isWaiting() && !result.obstacle().equals(attempts.reported)) {

@@ -209,6 +209,7 @@ final class ActionRunner {
                         ? (ClosedHandles) result
                         : ClosedHandles.refused(
                                 String.valueOf(Failures.cause(failure).getMessage()));
+                log.detail(() -> "vm " + decision.vm() + ": " + closed);
                 back.accept(new NodeEvent.HandlesClosed(decision.vm(), decision.id(), closed));
             });
             return;

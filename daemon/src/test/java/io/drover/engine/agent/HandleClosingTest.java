@@ -109,6 +109,17 @@ class HandleClosingTest {
     }
 
     @Test
+    void aCallThatTimedOutIsRepeatedWithoutAPause() {
+        world.locked.add(VM);
+        begin(FailoverPolicy.DEFAULTS);
+        confirmFor(11);
+        answer(ClosedHandles.refused("no answer"));
+        confirm();
+
+        assertThat(closings).hasSize(2);
+    }
+
+    @Test
     void nothingIsClosedWithoutTheLease() {
         begin(FailoverPolicy.DEFAULTS);
         world.become(LeaseState.ENDING);
