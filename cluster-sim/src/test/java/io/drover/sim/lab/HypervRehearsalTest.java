@@ -37,7 +37,11 @@ class HypervRehearsalTest {
         cluster.succeeds("node", "drain", "node1", "--wait", "--yes");
         Command.Result passed = cluster.succeeds(
                 "host", "rehearse", "node1", "node2", "--restart-service", "--watch", "2s", "--yes", "-o", "json");
-        assertThat(JSON.readTree(passed.out()).findValuesAsText("verdict")).containsOnly("Passed");
+        assertThat(JSON.readTree(passed.out()).findParents("verdict"))
+                .filteredOn(step -> !step.path("verdict").asText().equals("Passed"))
+                .as("only a real file server closes handles")
+                .extracting(step -> step.path("name").asText())
+                .containsExactly("closing handles", "closing handles");
         assertThat(outcomes(cluster)).containsExactly("Checkpoints", "Takeovers", "Never");
         cluster.succeeds("node", "resume", "node1", "--yes");
 

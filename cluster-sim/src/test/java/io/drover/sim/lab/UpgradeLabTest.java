@@ -130,6 +130,7 @@ class UpgradeLabTest {
         // An upgraded cluster keeps its behaviour where a new one has another default, and its backup then says so.
         return Files.readString(file)
                 .replace("settings {\n  key: \"health.emptyOnFault\"\n  value: \"false\"\n}\n", "")
+                .replace("settings {\n  key: \"failover.closeHandles\"\n  value: \"false\"\n}\n", "")
                 .replaceFirst(", checksum \\p{XDigit}+", "");
     }
 
