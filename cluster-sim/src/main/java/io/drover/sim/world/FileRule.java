@@ -9,7 +9,9 @@ public enum FileRule {
     /** A large file is copied only if it cannot be renamed. Applies from feature level 7. */
     LARGE_FILES_ARE_RENAMED("large files are renamed"),
     /** Only a full share or denied access selects an import in place. */
-    IN_PLACE_FOR_A_REASON("imports in place for a reason");
+    IN_PLACE_FOR_A_REASON("imports in place for a reason"),
+    /** No host asks to close the handles of the host that owns a VM and runs it. */
+    OWNERS_HANDLES_STAY_OPEN("an owner's handles stay open");
 
     private final String title;
 

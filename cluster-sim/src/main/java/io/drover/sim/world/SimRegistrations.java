@@ -2,6 +2,7 @@ package io.drover.sim.world;
 
 import static io.drover.sim.world.SimHypervisor.failure;
 
+import io.drover.coordination.RecordKey;
 import io.drover.hyperv.takeover.StaleRegistration;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
@@ -105,6 +106,18 @@ public final class SimRegistrations {
 
     /** Asks the file server to close the handles of the host that a VM's record describes. */
     public ClosedHandles closeHandles(VmSpec vm) {
+        Optional<String> violation = host.world.ensemble().truth(RecordKey.of(vm.id())).stream()
+                .flatMap(record -> record.phase().nodes().stream())
+                .filter(owner -> owner.value().equalsIgnoreCase(vm.traits().host()))
+                .filter(owner -> host.world
+                        .machine(owner)
+                        .hypervisor()
+                        .state(vm.id())
+                        .filter(GuestState::isInMemory)
+                        .isPresent())
+                .findFirst()
+                .map(owner -> host.self + " closes the handles of " + vm.id() + ", which runs on its owner " + owner);
+        host.world.truth().usesFiles(FileRule.OWNERS_HANDLES_STAY_OPEN, violation, false);
         return host.machine.reachesStorage() && host.shares().opens(vm)
                 ? host.world.storage().fileServer().close(vm.id(), vm.traits().host(), host.kernel.now())
                 : ClosedHandles.refused("the file server does not answer");
