@@ -27,7 +27,7 @@ import java.util.stream.Collectors;
  * {@code /power-off} and {@code /power-on}. {@code GET /truth} reports what the guests did and lost, {@code /calls} how many requests each host had, {@code /effort} what they made it do, {@code /states} since when each VM is in its state, {@code /touches} who
  * changed them, and {@code /roles} where a Windows cluster has its roles. {@link EstateControls} has the other
  * requests, except those for the share: {@code POST /share/hang[?host=HOST][&on=false]}, and on Samba {@code POST
- * /share/rate?bytes=N[&host=HOST]} and {@code GET /share}, which counts bytes.
+ * /share/rate?bytes=N[&host=HOST]}, {@code POST /share/free?bytes=N} and {@code GET /share}, which counts bytes.
  */
 final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;
@@ -109,7 +109,7 @@ final class ControlEndpoint implements AutoCloseable {
         try {
             Supplier<String> report = reports.get(exchange.getRequestURI().getPath());
             text = report == null ? done(exchange.getRequestURI()) : report.get();
-        } catch (IllegalArgumentException e) {
+        } catch (IllegalArgumentException | IllegalStateException e) {
             send(exchange, 400, e.getMessage() + "\n");
             return;
         }
@@ -130,6 +130,7 @@ final class ControlEndpoint implements AutoCloseable {
                         .forEach(each -> hosts.hangShare(each, query.flag("on").orElse(true)));
             case "/share/rate" ->
                 named(host).forEach(each -> samba().host(each).setRate(Long.parseLong(query.text("bytes"))));
+            case "/share/free" -> samba().setFreeSpace(Long.parseLong(query.text("bytes")));
             case "/restart" -> hosts.restartService(host);
             case "/power-off" -> hosts.powerOff(host);
             case "/power-on" -> hosts.powerOn(host);
@@ -142,7 +143,7 @@ final class ControlEndpoint implements AutoCloseable {
         Consumer<ControlQuery> request = estate.get(path);
         if (request == null) {
             throw new IllegalArgumentException(path
-                    + " (expected: /misbehave, /fail-next, /delay, /restart, /power-off, /power-on, /share/hang, /share/rate, "
+                    + " (expected: /misbehave, /fail-next, /delay, /restart, /power-off, /power-on, /share/hang, /share/rate, /share/free, "
                     + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
         }
         synchronized (hosts.site().lock()) {

@@ -62,7 +62,7 @@ final class EstateControls {
         all.put("/vm/memory", query -> hands(query).setMemory(Long.parseLong(query.text("mib"))));
         all.put("/vm/report", query -> hands(query).report(query.text("item"), query.text("data")));
         all.put("/vm/branch", query -> hands(query).branchDisks(query.text("folder")));
-        all.put("/vm/checkpoint", query -> hands(query).checkpoint());
+        all.put("/vm/checkpoint", this::checkpoint);
         all.put("/vm/copy", this::copy);
         all.put("/vm/stall", this::stall);
         all.put("/vm/backup", this::backUp);
@@ -128,6 +128,14 @@ final class EstateControls {
         if (query.flag("on").orElse(true)) {
             host.startNow(vm);
         }
+    }
+
+    private void checkpoint(ControlQuery query) {
+        OtherHands hands = hands(query);
+        if (query.flag("standard").orElse(false)) {
+            hands.useStandardCheckpoints();
+        }
+        hands.checkpoint();
     }
 
     private void copy(ControlQuery query) {

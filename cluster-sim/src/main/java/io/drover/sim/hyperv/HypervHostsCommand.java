@@ -136,6 +136,14 @@ public final class HypervHostsCommand implements Callable<Integer> {
                     "Give agents a Samba account that may not close handles. Default: DROVER_SIM_SAMBA_UNPRIVILEGED, or false.")
     private boolean isUnprivileged;
 
+    @Option(
+            names = "--samba-mib",
+            paramLabel = "N",
+            defaultValue = "${env:DROVER_SIM_SAMBA_MIB:-0}",
+            description = "Keep Samba's share in this much memory, so that it can fill up. Default:"
+                    + " DROVER_SIM_SAMBA_MIB, or on disk.")
+    private int sambaMib;
+
     /** Names of misbehaviours, for help and completion. */
     static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1;
@@ -211,10 +219,11 @@ public final class HypervHostsCommand implements Callable<Integer> {
     }
 
     private Optional<SambaSettings> sambaSettings() {
+        SambaSettings server = SambaSettings.DEFAULT.withCapacity((long) sambaMib << 20);
         return switch (samba) {
             case "off" -> Optional.empty();
-            case "leases" -> Optional.of(SambaSettings.DEFAULT);
-            case "no-leases" -> Optional.of(SambaSettings.DEFAULT.withLeases(false));
+            case "leases" -> Optional.of(server);
+            case "no-leases" -> Optional.of(server.withLeases(false));
             default ->
                 throw new IllegalArgumentException("samba: '" + samba + "' (expected: leases, no-leases or off)");
         };

@@ -70,7 +70,7 @@ abstract class TakeoverFixture extends HostsFixture {
         for (String folder : List.of("\\Virtual Machines", "\\Snapshots")) {
             Path target = Files.createDirectories(path(to + folder));
             for (Path each : listing(from + folder)) {
-                Files.copy(each, target.resolve(each.getFileName()));
+                hosts.site().storage().copy(each, target.resolve(each.getFileName()));
             }
         }
     }

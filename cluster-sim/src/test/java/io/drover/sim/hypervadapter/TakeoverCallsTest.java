@@ -7,7 +7,10 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.guests.KnownRegistrations;
+import io.drover.hyperv.takeover.Rehearsed;
 import io.drover.hyperv.takeover.TakeoverParts;
+import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
@@ -53,7 +56,18 @@ class TakeoverCallsTest {
         original = site.vmIn(PLACE);
         site.one.start(TwoHosts.spec());
         session = new WatchedSession(WsmanSession.of(Emulated.settings(site.hosts, "HV2")));
-        host = TwoHosts.over(session, "HV2");
+        host = adapter(session);
+    }
+
+    /** A start moves the memory file, so the adapter needs the share. */
+    private HypervHypervisor adapter(CimSession calls) {
+        TakeoverParts parts = new TakeoverParts(
+                new Mounts(site.hosts.mounts("HV2")),
+                EmulatedShares.of(site.hosts, "HV2"),
+                new KnownRegistrations(Optional.empty(), site.hosts::now),
+                vm -> Rehearsed.NEVER,
+                site.hosts::now);
+        return Emulated.adapter(calls, "HV2", parts);
     }
 
     @AfterEach
@@ -139,7 +153,7 @@ class TakeoverCallsTest {
         hooked.around("RealizePlannedSystem", refuse, () -> {});
         hooked.around("ValidatePlannedSystem", refuse, () -> {});
 
-        try (HypervHypervisor refusing = TwoHosts.over(hooked, "HV2")) {
+        try (HypervHypervisor refusing = adapter(hooked)) {
             refusing.start(vm);
         }
 

@@ -3,6 +3,7 @@ package io.drover.sim.hypervadapter;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.files.DefinitionCopies;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.takeover.Rehearsed;
@@ -10,6 +11,7 @@ import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HostManagement;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.DiskSpec;
 import io.drover.model.Grounds;
@@ -31,12 +33,16 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.UnaryOperator;
 
 /** Two emulated hosts that share the keys of TPMs, and the steps that their agents take in a failover. */
 final class TakeoverSite implements AutoCloseable {
+    /** Large enough for the memory file to be renamed, and small enough to be copied quickly where it is held. */
+    private static final long MEMORY_MIB = (DefinitionCopies.LARGE_FILE >> 20) + 2;
+
     final EmulatedHosts hosts;
     final List<Grounds> acts = new CopyOnWriteArrayList<>();
     volatile Rehearsed rehearsed = Rehearsed.NEVER;
@@ -61,7 +67,9 @@ final class TakeoverSite implements AutoCloseable {
         return run(EmulatedHosts.spec(name));
     }
 
-    Guest run(VmTemplate template) {
+    Guest run(VmTemplate usual) {
+        VmTemplate template = new VmTemplate(
+                usual.id(), usual.name(), MEMORY_MIB, usual.processors(), usual.folder(), usual.switchName(), true);
         Vm vm = hosts.host("HV1").create(template, "9.0", List.of(Fitting.TPM));
         hosts.host("HV1").startNow(vm);
         return new Guest(template);
@@ -151,7 +159,14 @@ final class TakeoverSite implements AutoCloseable {
         }
 
         Takeover.Result copy() {
-            Takeover.Result result = management().takeOver(new Takeover(vm.spec, vm.generation, false));
+            // A held memory file is copied in the background, and the agent repeats its request meanwhile.
+            Takeover.Result result = await().pollInSameThread()
+                    .dontCatchUncaughtExceptions()
+                    .pollDelay(Duration.ZERO)
+                    .atMost(Duration.ofMinutes(1))
+                    .ignoreExceptionsMatching(failure ->
+                            failure instanceof HypervisorException e && e.kind() == HypervisorException.Kind.COPYING)
+                    .until(() -> management().takeOver(new Takeover(vm.spec, vm.generation, false)), Objects::nonNull);
             vm.spec = vm.spec.withDefinition(result.definition());
             return result;
         }

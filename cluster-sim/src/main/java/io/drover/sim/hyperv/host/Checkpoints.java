@@ -19,6 +19,11 @@ final class Checkpoints {
     /** The kind of a backup's checkpoint. */
     static final String RECOVERY = "Microsoft:Hyper-V:Snapshot:Recovery";
 
+    /** The VM setting that selects production or standard checkpoints. */
+    static final String USER_TYPE = "UserSnapshotType";
+
+    static final long STANDARD = 5;
+
     private static final String SERVICE = "Msvm_VirtualSystemSnapshotService";
     private static final long RECOVERY_TYPE = 32768;
     private static final int JOB_APPLYING = 71;
@@ -99,7 +104,12 @@ final class Checkpoints {
                 .write(
                         host.file(files.get(1)),
                         StateFiles.guestState(StateFiles.tpmCount(host, host.file(vm.guestState()))));
-        host.storage().write(host.file(files.get(2)), StateFiles.NO_MEMORY);
+        boolean hasMemory = kind.equals(LASTING) && vm.settings.number(USER_TYPE) == STANDARD && vm.guest.isPresent();
+        host.storage()
+                .writeSparse(
+                        host.file(files.get(2)),
+                        StateFiles.NO_MEMORY,
+                        hasMemory ? vm.memory() << 20 : StateFiles.EMPTY_BYTES);
         vm.checkpoints.add(checkpoint);
         vm.settings.with("Parent", host.forms.path(settings));
         host.ledger().checkpointTaken(vm, id);
@@ -204,7 +214,7 @@ final class Checkpoints {
     void find(Vm planned, String folder) {
         for (VmCheckpoint each : planned.missingCheckpoints()) {
             if (!folder.isEmpty()
-                    && host.storage().exists(host.file(each.filesIn(folder).get(0)))) {
+                    && each.filesIn(folder).stream().map(host::file).allMatch(host.storage()::exists)) {
                 planned.checkpointFolders.put(each.id(), folder);
             }
         }

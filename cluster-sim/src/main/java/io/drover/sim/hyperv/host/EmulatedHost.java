@@ -322,6 +322,7 @@ public final class EmulatedHost implements Repository, Methods {
                 : shape.features();
         vm.processId = ++lastProcess;
         vm.become(EnabledState.RUNNING, now());
+        definitions.saveMemory(vm);
     }
 
     long newProcess() {
@@ -351,10 +352,14 @@ public final class EmulatedHost implements Repository, Methods {
                     && !misbehaviours().has(Misbehaviour.GUESTS_HANG)) {
                 GuestMemory guest = vm.guest.get();
                 Tick tick = new Tick(vm.id(), guest.boot, guest.counter++, shape.name(), now());
-                vm.diskPaths().stream().findFirst().ifPresent(disk -> {
-                    storage().append(file(disk), tick.line());
-                    ledger().wrote(this, vm, tick);
-                });
+                vm.diskPaths().stream()
+                        .findFirst()
+                        .map(this::file)
+                        .filter(disk -> !storage().isFull(disk))
+                        .ifPresent(disk -> {
+                            storage().append(disk, tick.line());
+                            ledger().wrote(this, vm, tick);
+                        });
             }
         }
     }

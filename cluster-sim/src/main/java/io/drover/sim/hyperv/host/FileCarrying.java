@@ -84,7 +84,7 @@ final class FileCarrying {
     private void copy(String from, String to) {
         Path original = source.file(from);
         if (!original.equals(target.file(to))) {
-            source.storage().read(original).ifPresent(text -> target.storage().write(target.file(to), text));
+            source.storage().copy(original, target.file(to));
             originals.add(original);
         }
     }

@@ -3,6 +3,8 @@ package io.drover.sim.hyperv.host;
 /** Something that a VM can be given beyond a disk and a network adapter. */
 public enum Fitting {
     DYNAMIC_MEMORY,
+    /** The automatic stop action that reserves no room for the memory in the .vmrs. */
+    STOP_ACTION_SHUT_DOWN,
     /** Its key protector names the guardian of the host on which it is made. */
     TPM,
     PASS_THROUGH_DISK,

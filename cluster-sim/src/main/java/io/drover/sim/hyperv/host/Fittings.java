@@ -28,6 +28,7 @@ final class Fittings {
                 vm.resources("Msvm_MemorySettingData")
                         .forEach(memory ->
                                 memory.with("DynamicMemoryEnabled", true).with("Limit", MEMORY_MIB_MAX));
+            case STOP_ACTION_SHUT_DOWN -> vm.settings.with(StateFiles.STOP_ACTION, StateFiles.STOP_ACTION_SHUT_DOWN);
             case TPM -> {
                 vm.resources.add(host.forms.security(vm, true));
                 vm.guardians.add(host.hostName());

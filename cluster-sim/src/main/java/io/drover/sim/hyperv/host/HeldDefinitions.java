@@ -51,17 +51,28 @@ final class HeldDefinitions {
     void create(Vm vm) {
         if (isAvailable(host.file(vm.configuration()))) {
             host.storage().write(host.file(vm.configuration()), VmcxFile.format(vm));
-            host.storage().write(host.file(vm.savedMemory()), StateFiles.memory(vm));
+            host.storage().writeSparse(host.file(vm.savedMemory()), StateFiles.memory(vm), StateFiles.memoryBytes(vm));
             hold(vm);
         }
     }
 
     /** Writes to the files that a VM still has. One that was renamed or deleted does not come back. */
     void save(Vm vm) {
-        if (!vm.isPlanned && !VmObjects.isStorageGone(host, vm) && isUsable(host.file(vm.configuration()))) {
+        if (isWritable(vm)) {
             host.storage().overwrite(host.file(vm.configuration()), VmcxFile.format(vm));
-            host.storage().overwrite(host.file(vm.savedMemory()), StateFiles.memory(vm));
+            saveMemory(vm);
         }
+    }
+
+    void saveMemory(Vm vm) {
+        if (isWritable(vm)) {
+            host.storage()
+                    .overwriteSparse(host.file(vm.savedMemory()), StateFiles.memory(vm), StateFiles.memoryBytes(vm));
+        }
+    }
+
+    private boolean isWritable(Vm vm) {
+        return !vm.isPlanned && !VmObjects.isStorageGone(host, vm) && isUsable(host.file(vm.configuration()));
     }
 
     private void hold(Vm vm) {
@@ -126,7 +137,7 @@ final class HeldDefinitions {
             read.get().settings.with("ConfigurationDataRoot", vm.settings.text("ConfigurationDataRoot"));
             vm.redefine(Copies.planned(read.get(), host), host);
         }
-        String memory = host.storage().read(host.file(vm.savedMemory())).orElse(StateFiles.NO_MEMORY);
+        String memory = host.storage().header(host.file(vm.savedMemory())).orElse(StateFiles.NO_MEMORY);
         if (!memory.equals(StateFiles.memory(vm))) {
             vm.guest = StateFiles.savedGuest(host, vm.savedMemory());
             vm.become(vm.guest.isPresent() ? EnabledState.SAVED : EnabledState.OFF, host.now());

@@ -103,6 +103,11 @@ final class ImportMethods {
                     "Unable to import: a virtual machine with the identifier "
                             + vm.get().id() + " is here already"));
         }
+        String memory = VmcxFile.withStates(path).get(2);
+        if (!host.storage().exists(host.file(memory))) {
+            return Optional.of(
+                    MsvmError.of("", MsvmError.FILE_NOT_FOUND, "Unable to import: '" + memory + "' is missing"));
+        }
         return host.nextFailure(NextFailures.Work.IMPORT, vm.get().name())
                 .or(() -> Fittings.versionProblem(host, vm.get()));
     }

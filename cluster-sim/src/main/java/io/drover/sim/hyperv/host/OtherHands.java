@@ -110,6 +110,14 @@ public final class OtherHands {
         }
     }
 
+    /** Has the VM's later checkpoints include its memory, as Set-VM -CheckpointType Standard does. */
+    public void useStandardCheckpoints() {
+        synchronized (host.site().lock()) {
+            vm.settings.with(Checkpoints.USER_TYPE, Checkpoints.STANDARD);
+            host.save(vm);
+        }
+    }
+
     /** Takes a lasting checkpoint, as Checkpoint-VM does. */
     public void checkpoint() {
         synchronized (host.site().lock()) {

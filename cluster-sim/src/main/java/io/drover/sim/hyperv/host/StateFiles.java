@@ -10,6 +10,13 @@ import java.util.regex.Pattern;
 final class StateFiles {
     static final String NO_MEMORY = "emulated vmrs\n";
 
+    /** The size of a .vmrs that holds no memory. */
+    static final long EMPTY_BYTES = 48 << 10;
+
+    static final String STOP_ACTION = "AutomaticShutdownAction";
+    static final long STOP_ACTION_SHUT_DOWN = 4;
+    private static final long STOP_ACTION_SAVE = 3;
+
     private static final Pattern GUEST_STATE = Pattern.compile("emulated vmgs\ntpm (\\d{1,18})\n");
     private static final Pattern MEMORY = Pattern.compile(NO_MEMORY + "guest (\\d{1,18}) (\\d{1,18}) (\\S+Z)\n");
 
@@ -33,6 +40,12 @@ final class StateFiles {
                 .orElse(NO_MEMORY);
     }
 
+    /** Returns the size of a VM's .vmrs. Hyper-V reserves room for the memory if the automatic stop action is to save. */
+    static long memoryBytes(Vm vm) {
+        boolean isReserved = vm.state.isInMemory() && vm.settings.number(STOP_ACTION) == STOP_ACTION_SAVE;
+        return isReserved || vm.state == EnabledState.SAVED ? vm.memory() << 20 : EMPTY_BYTES;
+    }
+
     /** Returns the guest in a .vmrs, if there is one. */
     static Optional<GuestMemory> savedGuest(EmulatedHost host, String path) {
         return read(host, host.file(path), MEMORY).map(parts -> {
@@ -43,6 +56,6 @@ final class StateFiles {
     }
 
     private static Optional<Matcher> read(EmulatedHost host, Path file, Pattern format) {
-        return host.storage().read(file).map(format::matcher).filter(Matcher::matches);
+        return host.storage().header(file).map(format::matcher).filter(Matcher::matches);
     }
 }

@@ -4,7 +4,7 @@ import io.drover.sim.hyperv.repository.CimObject;
 import java.util.List;
 
 /**
- * A checkpoint of a VM. It holds no memory.
+ * A checkpoint of a VM. A standard one has a memory-sized file, but applying it leaves the VM off.
  *
  * @param disks those that it has frozen, in the order of the VM's
  */

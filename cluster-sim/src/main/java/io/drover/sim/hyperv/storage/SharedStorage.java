@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.RandomAccessFile;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileVisitResult;
@@ -14,6 +15,7 @@ import java.nio.file.SimpleFileVisitor;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -142,7 +144,7 @@ public final class SharedStorage {
     }
 
     /** Lists files without following links. Other programs may rename and delete some meanwhile. */
-    static List<Path> filesUnder(Path folder) {
+    public static List<Path> filesUnder(Path folder) {
         List<Path> found = new ArrayList<>();
         try {
             Files.walkFileTree(folder, new SimpleFileVisitor<>() {
@@ -193,6 +195,61 @@ public final class SharedStorage {
         } catch (IOException e) {
             throw new UncheckedIOException("emulated storage: " + file, e);
         }
+    }
+
+    /**
+     * Makes an existing file a sparse one that begins with a short text.
+     *
+     * @param size in bytes; the file is at least as long as the text
+     */
+    public void overwriteSparse(Path file, String header, long size) {
+        byte[] text = header.getBytes(StandardCharsets.UTF_8);
+        long length = Math.max(size, text.length);
+        byte[] start = Arrays.copyOf(text, (int) Math.min(length, LINE_MAX));
+        try {
+            Optional<HeldFile> held = handles.inPlace(file);
+            if (held.isPresent()) {
+                putSparse(held.get().content, start, length);
+            } else if (exists(file)) {
+                try (RandomAccessFile content = new RandomAccessFile(file.toFile(), "rw")) {
+                    putSparse(content, start, length);
+                }
+            }
+        } catch (IOException e) {
+            throw new UncheckedIOException("emulated storage: " + file, e);
+        }
+    }
+
+    private static void putSparse(RandomAccessFile content, byte[] start, long length) throws IOException {
+        content.seek(0);
+        content.write(start);
+        content.setLength(length);
+    }
+
+    /** Like {@link #overwriteSparse}, but creates the file and its parent folders. */
+    public void writeSparse(Path file, String header, long size) {
+        write(file, header);
+        overwriteSparse(file, header, size);
+    }
+
+    /** Reads the text at the start of a sparse file, if it exists. */
+    public Optional<String> header(Path file) {
+        return read(file, LINE_MAX).map(text -> text.split("\0", 2)[0]);
+    }
+
+    /** Copies a file, if it exists. A memory file stays sparse. */
+    public void copy(Path file, Path target) {
+        if (file.toString().endsWith(".vmrs")) {
+            header(file)
+                    .ifPresent(text -> writeSparse(target, text, file.toFile().length()));
+        } else {
+            read(file).ifPresent(text -> write(target, text));
+        }
+    }
+
+    /** Returns whether a file is on a Samba share that has no free space. */
+    public boolean isFull(Path file) {
+        return samba.isPresent() && file.toFile().getUsableSpace() == 0 && exists(file);
     }
 
     /** Adds to a file, if it is open or exists. */
