@@ -40,25 +40,27 @@ public final class RetiredDefinitions {
 
     /** Retires the definitions that this one was copied from. It must be on record. */
     public void retireBefore(DefinitionPath current) throws IOException {
-        DefinitionPath later = current;
-        for (int i = 0; i < DefinitionChain.LENGTH_MAX; i++) {
-            Optional<Origin> origin = Origin.of(files, later);
-            if (origin.isEmpty() || origin.get().predecessor().is(current)) {
-                return;
-            }
-            DefinitionPath earlier = origin.get().predecessor();
-            Optional<Superseded> mark = Superseded.of(files, earlier);
-            // A note that names another successor was written before the VM returned to that definition.
-            if (mark.isPresent() && mark.get().successor().is(later)) {
-                putAside(earlier, mark.get());
-                return;
-            }
-            Set<String> disks = new TreeSet<>(origin.get().checkpointDisks());
-            mark.ifPresent(outdated -> disks.addAll(outdated.checkpointDisks()));
-            deleteOutdatedFiles(earlier);
-            putAside(earlier, mark(earlier, later, List.copyOf(disks)));
-            later = earlier;
+        retireBefore(current, current, DefinitionChain.LENGTH_MAX);
+    }
+
+    private void retireBefore(DefinitionPath later, DefinitionPath current, int stepsLeft) throws IOException {
+        Optional<Origin> origin = Origin.of(files, later);
+        if (stepsLeft == 0 || origin.isEmpty() || origin.get().predecessor().is(current)) {
+            return;
         }
+        DefinitionPath earlier = origin.get().predecessor();
+        Optional<Superseded> mark = Superseded.of(files, earlier);
+        // A note that names another successor was written before the VM returned to that definition.
+        if (mark.isPresent() && mark.get().successor().is(later)) {
+            putAside(earlier, mark.get());
+            return;
+        }
+        // The oldest comes first, because the next try after an interruption stops at the first note that it finds.
+        retireBefore(earlier, current, stepsLeft - 1);
+        Set<String> disks = new TreeSet<>(origin.get().checkpointDisks());
+        mark.ifPresent(outdated -> disks.addAll(outdated.checkpointDisks()));
+        deleteOutdatedFiles(earlier);
+        putAside(earlier, mark(earlier, later, List.copyOf(disks)));
     }
 
     /** Deletes the retired files that lie beside a definition which has since become current again. */

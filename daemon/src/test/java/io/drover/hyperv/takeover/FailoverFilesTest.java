@@ -120,6 +120,23 @@ class FailoverFilesTest {
     }
 
     @Test
+    void allEarlierDefinitionsAreRetiredAfterACrashAtAnyPoint() {
+        for (int calls = 0; calls < 16; calls++) {
+            DefinitionPath oldest = recorded();
+            takeOver(true, CopyMonitor.FORBID);
+            takeOver(true, CopyMonitor.FORBID);
+            callsUntilCrash = calls;
+            assertThatThrownBy(() -> files.prepareImport(vm, CopyMonitor.FORBID))
+                    .isInstanceOf(Crash.class);
+
+            files.prepareImport(vm, CopyMonitor.FORBID);
+
+            assertThat(local(oldest.file())).doesNotExist();
+            examine(oldest, true).requireRemovable();
+        }
+    }
+
+    @Test
     void anOlderFeatureLevelGetsACompleteCopyBeforeTheRecord() {
         assertFailsWith(Kind.COPYING, () -> takeOver(false, CopyMonitor.FORBID));
 
