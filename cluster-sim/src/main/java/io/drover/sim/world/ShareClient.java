@@ -106,6 +106,9 @@ final class ShareClient implements ShareFiles {
             requireAbsent(target);
             server.delete(file);
             server.put(target, content);
+            if (isLarge(content)) {
+                host.world.truth().usesFiles(FileRule.LARGE_FILES_ARE_RENAMED, Optional.empty(), false);
+            }
         });
     }
 

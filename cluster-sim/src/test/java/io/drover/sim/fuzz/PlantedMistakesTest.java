@@ -29,6 +29,34 @@ class PlantedMistakesTest {
     static Stream<Arguments> mistakes() {
         return Stream.of(
                 mistake(
+                        "an unknown error on the share selects an import in place",
+                        "hyperv.takeover.FailoverFiles",
+                        "switch (ShareFailures.kind(e))",
+                        "switch (ShareFailures.kind(e) == ShareException.Kind.UNKNOWN ? ShareException.Kind.FULL : ShareFailures.kind(e))",
+                        Profile.FILES,
+                        500),
+                mistake(
+                        "a registration that names no disks has no checkpoints to merge",
+                        "hyperv.takeover.FailoverFiles",
+                        "mark.ifPresent(found -> named.addAll(found.checkpointDisks()));",
+                        "",
+                        Profile.FILES,
+                        500),
+                mistake(
+                        "a memory file is not looked for under its retired name",
+                        "hyperv.files.LargeFiles",
+                        ", transfer.source() + RetiredDefinitions.RETIRED",
+                        "",
+                        Profile.FILES,
+                        500),
+                mistake(
+                        "the list of pending files is deleted before they are moved",
+                        "hyperv.files.LargeFiles",
+                        "List<Transfer> toCopy =",
+                        "files.delete(note.get().file()); List<Transfer> toCopy =",
+                        Profile.FILES,
+                        500),
+                mistake(
                         "a look at a disk that ends in an error has reached it",
                         "node.DiskLooks",
                         "failure == null ? found : DiskAccess.UNKNOWN",

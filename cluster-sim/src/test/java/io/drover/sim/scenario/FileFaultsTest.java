@@ -37,6 +37,29 @@ class FileFaultsTest {
                 .isEqualTo(changes(failOver(FileFaults.Kind.STALL, 10_000)));
     }
 
+    @Test
+    void aMemoryFileThatALivingHostHoldsIsCopied() {
+        String text = """
+                nodes: {count: 3}
+                registrations: true
+                atomicSwitchOver: true
+                featureLevel: 7
+                vms: [{name: db, owner: node3}]
+                timeline: [{at: 3s, network: {node: node3, up: false}}]
+                until: 90s
+                expect: {vms: {db: {node: [node1, node2], state: running}}}
+                """;
+
+        Result result = Play.play(ScenarioReader.read(text, Path.of("held.yaml")), 2_000);
+
+        assertThat(result.broken()).isEmpty();
+        assertThat(changes(result))
+                .filteredOn(line -> line.endsWith(".vmrs"))
+                .singleElement()
+                .asString()
+                .contains("copy");
+    }
+
     private static List<String> changes(Result result) {
         return result.journal().stream()
                 .filter(line -> line.matches(".* on the share: (copy|write|rename) .*"))
