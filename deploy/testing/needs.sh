@@ -79,7 +79,7 @@ needs_of_classes() { # CLASS,...
     ! grep -qE '@Tag\("extended"\)|@WithClusters' "${files[@]}" || needs_qemu
     ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
     ! grep -q DatabaseLab "${files[@]}" || needs_linux_guest
-    ! grep -q SharePath "${files[@]}" || needs bindfs bindfs
+    ! grep -qE 'SharePath|bindfs' "${files[@]}" || needs bindfs bindfs
     if grep -q check-page "${files[@]}"; then
         needs_node
         needs chromium chromium
@@ -102,6 +102,7 @@ needs_of() { # PART
             ;;
         clusters | long-clusters) needs_of_classes "$(cluster_tests | class_names | paste -sd , -)" ;;
         extended)
+            needs bindfs bindfs
             needs_qemu
             needs_peers
             ;;

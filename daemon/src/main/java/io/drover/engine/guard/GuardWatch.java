@@ -32,7 +32,7 @@ public final class GuardWatch {
      */
     public static final Duration SECOND_PAUSE = Duration.ofSeconds(2);
 
-    /** How long a guest's state may stay unknown after the lease expires. */
+    /** How long a guest's state may stay unknown before it is paused or, after the lease expires, turned off. */
     private static final long UNKNOWN_LIMIT_NANOS = 200_000_000L;
 
     /** How long the guard tries to pause a guest that has begun to run again after the lease expired. */
@@ -47,7 +47,7 @@ public final class GuardWatch {
     /** Whether each guest was running at its last check; absent if there is no valid result. */
     private final Map<VmId, Boolean> executing = new HashMap<>();
 
-    /** Since when each guest's state has been unknown after the lease expired. */
+    /** Since when each guest's state has been unknown. The count restarts when the lease expires. */
     private final Map<VmId, Long> unknownSince = new HashMap<>();
 
     /** When each guest was paused. Checks started before then are stale. */
@@ -149,6 +149,7 @@ public final class GuardWatch {
     public List<Act> acts(Duty duty, long now) {
         if ((duty == Duty.KILL || duty == Duty.CLEAR) && endSeenAt.isEmpty()) {
             endSeenAt = Optional.of(now);
+            unknownSince.clear();
             // The agent may have paused the guests at the last moment, so check them again.
             executing.values().removeIf(executes -> executes);
         }
@@ -157,7 +158,7 @@ public final class GuardWatch {
             switch (duty) {
                 case NONE -> {}
                 case HOLD -> {
-                    if (executing.getOrDefault(vm, isAssumed) && beingHeld.add(vm)) {
+                    if (needsPause(vm, now) && beingHeld.add(vm)) {
                         acts.add(new Act.Hold(vm));
                     }
                 }
@@ -166,6 +167,16 @@ public final class GuardWatch {
             }
         }
         return acts;
+    }
+
+    /** A guest whose state is still unknown when the lease ends is turned off, so a pause is its only chance. */
+    private boolean needsPause(VmId vm, long now) {
+        Boolean executes = executing.get(vm);
+        if (executes != null) {
+            unknownSince.remove(vm);
+            return executes;
+        }
+        return isAssumed || now - unknownSince.computeIfAbsent(vm, unused -> now) > UNKNOWN_LIMIT_NANOS;
     }
 
     private boolean isNew(Act act, long now) {

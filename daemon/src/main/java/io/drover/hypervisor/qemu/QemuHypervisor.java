@@ -1,6 +1,5 @@
 package io.drover.hypervisor.qemu;
 
-import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.DiskFile;
 import io.drover.hypervisor.Foresight;
@@ -10,11 +9,12 @@ import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.hypervisor.qemu.files.DiskCopies;
+import io.drover.hypervisor.qemu.files.DiskProbe;
 import io.drover.hypervisor.qemu.files.GuestFolder;
 import io.drover.hypervisor.qemu.guests.BridgeHealth;
 import io.drover.hypervisor.qemu.guests.GuestExecution;
 import io.drover.hypervisor.qemu.guests.GuestLoads;
+import io.drover.hypervisor.qemu.guests.LeasePause;
 import io.drover.hypervisor.qemu.guests.QemuCommandLine;
 import io.drover.hypervisor.qemu.guests.QemuGuest;
 import io.drover.hypervisor.qemu.guests.QemuHost;
@@ -37,11 +37,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.platform.files.LogFile;
 import io.drover.tls.NodeTls;
-import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -70,7 +66,7 @@ import org.slf4j.LoggerFactory;
 public final class QemuHypervisor implements Hypervisor {
     private static final Logger LOG = LoggerFactory.getLogger(QemuHypervisor.class);
     private static final long UNKNOWN_MEMORY = 1L << 20;
-    private static final int BLOCK = 4096;
+
     private static final Duration REPORT_DEADLINE = Duration.ofMillis(900);
 
     private final NodeId node;
@@ -79,6 +75,7 @@ public final class QemuHypervisor implements Hypervisor {
     private final QemuHost host;
     private final QemuStorage storage;
     private final QemuMigration migration;
+    private final DiskProbe disks = new DiskProbe();
     private final GuestLoads loads = new GuestLoads();
     private final BridgeHealth bridgeHealth = new BridgeHealth();
     private final Map<VmId, QemuGuest> guests = new ConcurrentHashMap<>();
@@ -241,15 +238,19 @@ public final class QemuHypervisor implements Hypervisor {
     public void control(VmId vm, GuestControl action) {
         QemuGuest guest = guest(vm);
         switch (action) {
-            case PAUSE -> GuestExecution.pause(guest);
+            case PAUSE -> LeasePause.pause(guest);
             case RESUME -> GuestExecution.resume(guest);
-            case SAVE -> SavedMemory.save(guest);
+            case SAVE -> {
+                specification(vm).ifPresent(disks::requireResponse);
+                SavedMemory.save(guest);
+            }
             case RESTORE -> restore(vm, () -> {});
         }
     }
 
     @Override
     public void restore(VmId vm, Runnable checkPermit) {
+        specification(vm).ifPresent(disks::requireResponse);
         SavedMemory.restore(host, guest(vm), checkPermit);
     }
 
@@ -263,27 +264,14 @@ public final class QemuHypervisor implements Hypervisor {
         GuestExecution.forget(guest(vm));
     }
 
-    /** QEMU has the agent's rights, so a file that the agent cannot read is of no use, whatever the error. */
     @Override
     public DiskAccess access(DiskSpec disk) {
-        try {
-            read(Path.of(DiskCopies.current(disk).path()));
-            return DiskAccess.READ;
-        } catch (HypervisorException | IOException e) {
-            return DiskAccess.MISSING;
-        }
+        return DiskProbe.readAndTestLocks(disk);
     }
 
-    /** Reads a file's first block past the cache, which would hide dead storage. Some file systems cannot do that. */
-    private static void read(Path file) throws IOException {
-        try (FileChannel direct = FileChannel.open(file, StandardOpenOption.READ, ExtendedOpenOption.DIRECT)) {
-            direct.read(ByteBuffer.allocateDirect(2 * BLOCK).alignedSlice(BLOCK).limit(BLOCK));
-        } catch (IOException | UnsupportedOperationException e) {
-            // If the storage is the cause, this fails too.
-            try (FileChannel cached = FileChannel.open(file)) {
-                cached.read(ByteBuffer.allocate(1));
-            }
-        }
+    @Override
+    public DiskAccess reach(DiskSpec disk) {
+        return DiskProbe.read(disk);
     }
 
     /** Returns what moves of disks have left on this host. Cheap while there is nothing. */

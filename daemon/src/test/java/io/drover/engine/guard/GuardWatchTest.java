@@ -67,6 +67,20 @@ class GuardWatchTest {
     }
 
     @Test
+    void anUnresponsiveGuestIsPausedBeforeTheLeaseEnds() {
+        found(TWO, STANDS);
+        assertThat(acts(Duty.HOLD)).isEmpty();
+        pass(Duration.ofMillis(201));
+        assertThat(acts(Duty.HOLD)).containsExactly(new Act.Hold(ONE));
+
+        assertThat(acts(Duty.KILL)).isEmpty();
+        pass(Duration.ofMillis(201));
+        assertThat(acts(Duty.KILL))
+                .as("an attempt is no evidence")
+                .containsExactly(new Act.End(ONE, Grounds.NOT_SEEN_PAUSED));
+    }
+
+    @Test
     void guestThatWasHeldIsNotEndedByWhatWasAskedBefore() {
         long askedAt = now;
         found(ONE, EXECUTES);

@@ -63,6 +63,11 @@ final class FakeGuests implements AsyncRestraint {
     public CompletionStage<Void> hold(VmId vm) {
         beforeHold.run();
         deeds.add("hold " + vm);
+        if (states.get(vm) == State.SILENT) {
+            return unreachable(vm + " is silent");
+        } else if (states.get(vm) == State.HANGS) {
+            return new CompletableFuture<>();
+        }
         return later(() -> states.computeIfPresent(vm, (unused, state) -> state == State.RUNS ? State.HELD : state));
     }
 

@@ -61,10 +61,11 @@ class GuardTest extends GuardFixture {
         guests.states.put(ONE, State.SILENT);
 
         until(11.2);
-        assertThat(guests.deeds).containsExactly("hold two");
+        assertThat(guests.deeds.stream().distinct()).containsExactly("hold two", "hold one");
+        guests.deeds.clear();
         until(11.25);
 
-        assertThat(guests.deeds).containsExactly("hold two", "kill one");
+        assertThat(guests.deeds).containsExactly("kill one");
     }
 
     @Test
@@ -77,7 +78,7 @@ class GuardTest extends GuardFixture {
         assertThat(guests.deeds).containsExactly("hold two");
         until(11.25);
 
-        assertThat(guests.deeds).containsExactly("hold two", "kill one");
+        assertThat(guests.deeds).containsExactly("hold two", "hold one", "kill one");
     }
 
     @Test

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 
 /** Opens, creates and examines the files of disks. */
 public final class DiskFiles {
@@ -25,6 +27,9 @@ public final class DiskFiles {
     private static final long LOCKS_FROM = 100;
 
     private static final long LOCKS_BYTES = 200;
+
+    /** Java forbids overlapping locks in one process. Each disk has its own monitor, because its storage may hang. */
+    private static final Map<Path, Object> LOCK_TESTS = new ConcurrentHashMap<>();
 
     private DiskFiles() {}
 
@@ -116,10 +121,12 @@ public final class DiskFiles {
     }
 
     /** Whether a QEMU on any host has the disk open. */
-    static synchronized boolean isInUse(Path disk) throws IOException {
-        try (FileChannel file = FileChannel.open(disk, StandardOpenOption.WRITE);
-                FileLock lock = file.tryLock(LOCKS_FROM, LOCKS_BYTES, false)) {
-            return lock == null;
+    static boolean isInUse(Path disk) throws IOException {
+        synchronized (LOCK_TESTS.computeIfAbsent(disk.toRealPath(), unused -> new Object())) {
+            try (FileChannel file = FileChannel.open(disk, StandardOpenOption.WRITE);
+                    FileLock lock = file.tryLock(LOCKS_FROM, LOCKS_BYTES, false)) {
+                return lock == null;
+            }
         }
     }
 

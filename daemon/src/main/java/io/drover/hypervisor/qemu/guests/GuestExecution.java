@@ -68,7 +68,7 @@ public final class GuestExecution {
                         .put("rounds", ANNOUNCEMENTS));
     }
 
-    /** Pauses the guest. On return it is not running and will not resume on its own. */
+    /** Pauses the guest and flushes its disks. It will not resume on its own. See also {@link LeasePause}. */
     public static void pause(QemuGuest guest) {
         guest.setHeld(true);
         for (int tries = 0; tries < HOLD_TRIES_MAX; tries++) {
@@ -106,6 +106,7 @@ public final class GuestExecution {
 
     public static void resume(QemuGuest guest) {
         guest.setHeld(false);
+        guest.thaw();
         RunState now = present(guest, "resume");
         new FrameRelay(guest).disconnect();
         if (now.migration().equals(RunState.BEFORE_SWITCH_OVER)) {
@@ -203,7 +204,7 @@ public final class GuestExecution {
 
     /** Destroys an inactive copy. */
     public static void forget(QemuGuest guest) {
-        Optional<RunState> now = guest.observe();
+        Optional<RunState> now = guest.isMigrationCopy() && guest.isFrozen() ? Optional.empty() : guest.observe();
         if (now.isPresent()) {
             GuestState state = now.get().state();
             if (state == GuestState.RUNNING

@@ -28,6 +28,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -47,11 +49,15 @@ public final class QemuGuest {
     private static final Duration QUIT_DEADLINE = Duration.ofSeconds(2);
 
     /** A QEMU that has not answered for this long holds its guest still as well. */
-    private static final Duration FROZEN_AFTER = Duration.ofSeconds(15);
+    private static final Duration SILENT_AFTER = Duration.ofSeconds(15);
+
+    private static final Duration THAW_DEADLINE = Duration.ofSeconds(1);
+    private static final long POLL_NANOS = Duration.ofMillis(20).toNanos();
 
     private final VmId vm;
     private final GuestFolder folder;
     private final Heartbeat heartbeat;
+    private final Supplier<List<ProcessHandle>> processes;
 
     private @Nullable QmpConnection connection;
     /** The sizes of the disks by path, asked once for each connection. */
@@ -62,8 +68,10 @@ public final class QemuGuest {
     /** Set while the guest must stay paused, so that a pending arrival or resume does not run it. */
     private volatile boolean held;
 
-    /** The last reported state, used only to report on an unresponsive QEMU. */
-    private volatile GuestState lastKnown = GuestState.PAUSED;
+    private final LastRunState last = new LastRunState();
+
+    /** Set from a thaw until the guest is seen running. A pause that was queued before may still take effect. */
+    private volatile boolean isThawing;
 
     private volatile long answeredAt = System.nanoTime();
     private volatile boolean hasPanicked;
@@ -72,6 +80,12 @@ public final class QemuGuest {
     private volatile List<String> networks = List.of();
 
     public QemuGuest(VmId vm, GuestFolder folder) {
+        this(vm, folder, () -> QemuProcess.of(folder.pidFile()).stream().toList());
+    }
+
+    /** @param processes finds the processes to freeze */
+    QemuGuest(VmId vm, GuestFolder folder, Supplier<List<ProcessHandle>> processes) {
+        this.processes = processes;
         this.vm = vm;
         this.folder = folder;
         this.heartbeat = new Heartbeat(folder.guestAgent());
@@ -89,6 +103,7 @@ public final class QemuGuest {
     void launches() {
         held = false;
         hasPanicked = false;
+        isThawing = false;
         answeredAt = System.nanoTime();
         heartbeat.forget();
     }
@@ -119,6 +134,8 @@ public final class QemuGuest {
         if (connection == null || !connection.isOpen()) {
             connection = QmpConnection.open(vm.value(), folder.socket());
             diskSizes = null;
+            last.reconnected();
+            connection.listen(last::accept);
             connection.listen(event -> {
                 if (event.isShutdownByGuest()) {
                     folder.noteShutdown(true);
@@ -229,14 +246,22 @@ public final class QemuGuest {
         }
     }
 
-    /** Queries the guest's state asynchronously. */
+    /** Queries the guest's state asynchronously. Fails at once if QEMU hangs, so that queries do not fill its socket. */
     public CompletableFuture<RunState> observe(QmpConnection asked) {
+        if (asked.isSilentFor(ANSWER_DEADLINE)) {
+            return CompletableFuture.failedFuture(unreachable(new TimeoutException("earlier commands are pending")));
+        }
+        long version = last.version();
         ObjectNode none = QmpConnection.arguments();
         CompletableFuture<JsonNode> status = asked.send("query-status", none);
         CompletableFuture<JsonNode> migration = asked.send("query-migrate", none);
         CompletableFuture<JsonNode> capabilities = asked.send("query-migrate-capabilities", none);
         return status.thenCombine(migration, (first, second) -> new JsonNode[] {first, second})
-                .thenCombine(capabilities, (both, third) -> RunState.of(both[0], both[1], third, folder.hasMemory()));
+                .thenCombine(capabilities, (both, third) -> RunState.of(both[0], both[1], third, folder.hasMemory()))
+                .thenApply(answer -> {
+                    last.answered(version, answer);
+                    return answer;
+                });
     }
 
     /** Builds the guest's status from a query that may have failed or timed out. */
@@ -247,7 +272,11 @@ public final class QemuGuest {
             CompletableFuture<RunState> answer) {
         if (answer.isDone() && !answer.isCompletedExceptionally()) {
             GuestStatus status = answer.join().toStatus(spec);
-            lastKnown = status.state();
+            if (status.state() != GuestState.PAUSED) {
+                isThawing = false;
+            } else if (isThawing) {
+                status = status.withVitals(Vitals.STALLED);
+            }
             answeredAt = System.nanoTime();
             networks = spec.machine().isPresent() ? spec.networks() : List.of();
             if (status.state() == GuestState.RUNNING && !status.isSending()) {
@@ -271,9 +300,59 @@ public final class QemuGuest {
             String message = hasPanicked ? "its system has crashed" : "";
             return new GuestStatus(vm, state, 0, false, message, "", "", folder.isShutDown());
         }
-        boolean isFrozen = lastKnown == GuestState.RUNNING && System.nanoTime() - answeredAt > FROZEN_AFTER.toNanos();
-        return new GuestStatus(vm, lastKnown, spec.memory(), false, "its QEMU does not answer")
-                .withVitals(isFrozen ? Vitals.SILENT : Vitals.UNKNOWN);
+        return unresponsive(spec, asked);
+    }
+
+    /** The agent does not save a stalled guest, and keeps trying to resume it while it has the lease. */
+    private GuestStatus unresponsive(VmSpec spec, QmpConnection asked) {
+        boolean isFrozen = !isMigrationCopy() && isFrozen();
+        GuestState state = isFrozen ? GuestState.PAUSED : last.state();
+        GuestStatus status = new GuestStatus(vm, state, spec.memory(), false, "its QEMU does not answer");
+        if (isFrozen || (state == GuestState.PAUSED && asked.isSilentFor(ANSWER_DEADLINE))) {
+            return status.withVitals(Vitals.STALLED);
+        }
+        boolean isSilent = state == GuestState.RUNNING && System.nanoTime() - answeredAt > SILENT_AFTER.toNanos();
+        return status.withVitals(isSilent ? Vitals.SILENT : Vitals.UNKNOWN);
+    }
+
+    /** See {@link LastRunState#isFlushing}. A broken connection may have missed a later event. */
+    synchronized boolean isFlushing() {
+        return connection != null && connection.isOpen() && last.isFlushing();
+    }
+
+    boolean isMigrationCopy() {
+        return last.isMigrationCopy();
+    }
+
+    boolean isFrozen() {
+        List<ProcessHandle> found = processes.get();
+        return !found.isEmpty() && found.stream().allMatch(ProcessFreezer::isFrozen);
+    }
+
+    /** Freezes QEMU, or throws {@link HypervisorException}. */
+    void freeze() {
+        if (isFrozen()) {
+            return;
+        }
+        List<ProcessHandle> found = processes.get();
+        if (found.isEmpty()) {
+            throw unreachable(new IllegalStateException("its process was not found"));
+        }
+        found.forEach(ProcessFreezer::freeze);
+        LOG.warn("vm {}: its QEMU does not respond, and is frozen until this host may run it again", vm);
+    }
+
+    /** Thaws QEMU if it is frozen, and gives it a moment for its queued commands. Needs the lease. */
+    void thaw() {
+        if (!isFrozen()) {
+            return;
+        }
+        isThawing = true;
+        processes.get().forEach(ProcessFreezer::thaw);
+        long end = System.nanoTime() + THAW_DEADLINE.toNanos();
+        do {
+            LockSupport.parkNanos(POLL_NANOS);
+        } while (connection().isSilentFor(Duration.ZERO) && System.nanoTime() - end < 0);
     }
 
     private boolean hasNoProcess(QmpConnection asked) {
@@ -295,7 +374,9 @@ public final class QemuGuest {
         }
         QmpConnection current = connection();
         CompletableFuture<JsonNode> unusedAnswer = current.send("quit", QmpConnection.arguments());
-        if (!QemuProcess.awaitEnd(process.get(), folder.pidFile(), QUIT_DEADLINE)) {
+        if (isFrozen()) {
+            QemuProcess.kill("turn VM '" + vm + "' off", process.get(), folder.pidFile());
+        } else if (!QemuProcess.awaitEnd(process.get(), folder.pidFile(), QUIT_DEADLINE)) {
             LOG.warn(
                     "vm {}: QEMU has not quit in {} s, killing process {}",
                     vm,

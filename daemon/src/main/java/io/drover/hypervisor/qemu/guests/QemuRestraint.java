@@ -48,11 +48,16 @@ public final class QemuRestraint implements Restraint {
         Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
         processes = finder.find();
         for (VmId name : processes.keySet()) {
-            listed.vmOf(name, "")
-                    .ifPresent(vm -> found.put(
-                            vm, asked.compute(vm, (same, before) -> isOpen(before) ? before : ask(guest(vm)))));
+            listed.vmOf(name, "").ifPresent(vm -> found.put(vm, executes(vm)));
         }
         return found;
+    }
+
+    private CompletionStage<Boolean> executes(VmId vm) {
+        QemuGuest guest = guest(vm);
+        return LeasePause.isPausedWithoutResponse(guest)
+                ? CompletableFuture.completedStage(false)
+                : asked.compute(vm, (same, before) -> isOpen(before) ? before : ask(guest));
     }
 
     private static boolean isOpen(@Nullable CompletableFuture<Boolean> answer) {
@@ -63,7 +68,9 @@ public final class QemuRestraint implements Restraint {
         return guest.observe(guest.connection())
                 .orTimeout(LOOK_DEADLINE.toNanos(), TimeUnit.NANOSECONDS)
                 .handle((now, failure) -> {
-                    if (failure != null) {
+                    if (guest.isFlushing() || (failure != null && guest.isFrozen())) {
+                        return false;
+                    } else if (failure != null) {
                         throw unknown(guest.vm(), failure);
                     }
                     // An incoming guest may be set to run on arrival; one in the final phase may resume on its own.
@@ -83,25 +90,30 @@ public final class QemuRestraint implements Restraint {
 
     @Override
     public void hold(VmId vm) {
-        GuestExecution.pause(guest(vm));
+        LeasePause.pause(guest(vm));
     }
 
     /** Saved memory lies in a guest's folder, which the guard must not depend on. */
     @Override
     public void save(VmId vm) {
+        LeasePause.freezeIfFlushHangs(guest(vm));
         throw new HypervisorException(Kind.REFUSED, "only the agent saves VM '" + vm + "'", "start the agent");
     }
 
     @Override
     public void kill(VmId vm) {
         // A handle knows when its process began, and so never ends another one with the same number.
-        Optional.ofNullable(processes.get(vm.plain()))
-                .orElseGet(() -> finder.find().getOrDefault(vm.plain(), List.of()))
-                .forEach(ProcessHandle::destroyForcibly);
+        processesOf(vm.plain()).forEach(ProcessHandle::destroyForcibly);
+    }
+
+    private List<ProcessHandle> processesOf(VmId name) {
+        return Optional.ofNullable(processes.get(name))
+                .orElseGet(() -> finder.find().getOrDefault(name, List.of()));
     }
 
     private QemuGuest guest(VmId vm) {
-        return guests.computeIfAbsent(vm.plain(), name -> new QemuGuest(name, GuestFolder.ofGuard(root, name)));
+        return guests.computeIfAbsent(
+                vm.plain(), name -> new QemuGuest(name, GuestFolder.ofGuard(root, name), () -> processesOf(name)));
     }
 
     @Override

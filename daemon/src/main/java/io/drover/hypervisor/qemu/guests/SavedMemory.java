@@ -161,7 +161,7 @@ public final class SavedMemory {
         try {
             ObjectNode arguments = QmpConnection.arguments().put("uri", "exec:" + shell);
             guest.ask(command, arguments);
-            String status = outcome.get(COPY_DEADLINE.toNanos(), TimeUnit.NANOSECONDS);
+            String status = awaitOutcome(guest, outcome);
             if (!status.equals("completed")) {
                 throw failure(act, guest, "the copy has " + status);
             }
@@ -173,6 +173,22 @@ public final class SavedMemory {
         } finally {
             connection.unlisten(listener);
         }
+    }
+
+    /** A frozen QEMU never finishes, and the agent cannot thaw it while this call lasts. */
+    private static String awaitOutcome(QemuGuest guest, CompletableFuture<String> outcome)
+            throws InterruptedException, ExecutionException, TimeoutException {
+        long end = System.nanoTime() + COPY_DEADLINE.toNanos();
+        while (!guest.isFrozen()) {
+            try {
+                return outcome.get(1, TimeUnit.SECONDS);
+            } catch (TimeoutException e) {
+                if (System.nanoTime() - end > 0) {
+                    throw e;
+                }
+            }
+        }
+        return "stalled";
     }
 
     /** QEMU finishes once the shell has read everything, but the save is complete only after the rename. */

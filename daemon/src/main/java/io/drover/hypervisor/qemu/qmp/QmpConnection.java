@@ -59,8 +59,10 @@ public final class QmpConnection implements AutoCloseable {
     /** Guarded by {@code writing}. */
     private boolean ready;
 
+    private volatile long answeredAtNanos = System.nanoTime();
+
     /** A command awaiting its response. */
-    private record Unanswered(String command, CompletableFuture<JsonNode> answer) {}
+    private record Unanswered(String command, CompletableFuture<JsonNode> answer, long sentAtNanos) {}
 
     private QmpConnection(String label, SocketChannel channel) {
         this.label = label;
@@ -89,6 +91,13 @@ public final class QmpConnection implements AutoCloseable {
     /** Returns whether the connection is usable, now or once QEMU responds. */
     public boolean isOpen() {
         return !ended.isDone();
+    }
+
+    /** Returns whether a command has been waiting for this long, and no other was answered in that time. */
+    public boolean isSilentFor(Duration time) {
+        long since = System.nanoTime() - time.toNanos();
+        return answeredAtNanos - since <= 0
+                && unanswered.values().stream().anyMatch(asked -> asked.sentAtNanos() - since <= 0);
     }
 
     /** Returns a future that completes when the connection ends for any reason. */
@@ -168,7 +177,7 @@ public final class QmpConnection implements AutoCloseable {
             return answer;
         }
         String id = Long.toString(ids.incrementAndGet());
-        unanswered.put(id, new Unanswered(command, answer));
+        unanswered.put(id, new Unanswered(command, answer, System.nanoTime()));
         CompletableFuture<JsonNode> unusedCleared = answer.whenComplete((value, failure) -> unanswered.remove(id));
         write(command, id, arguments);
         if (ended.isDone()) { // Pending commands may have been failed just before this one was added.
@@ -248,6 +257,7 @@ public final class QmpConnection implements AutoCloseable {
             listeners.forEach(listener -> listener.accept(event));
             return;
         }
+        answeredAtNanos = System.nanoTime();
         Unanswered asked = unanswered.remove(message.path("id").asText());
         if (asked == null) {
             return; // Its caller has stopped waiting.
