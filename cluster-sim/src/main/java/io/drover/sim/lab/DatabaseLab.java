@@ -20,11 +20,14 @@ import io.drover.sim.os.Shell;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * Three nodes with networks of their own, and on them one Linux guest with a database that this process can reach.
@@ -58,6 +61,13 @@ public final class DatabaseLab implements AutoCloseable {
      */
     public static DatabaseLab start(Path root, Path builder, boolean hasTls, Map<String, String> settings)
             throws IOException, InterruptedException {
+        return start(root, builder, hasTls, settings, node -> {});
+    }
+
+    /** Also lets {@code prepare} change each node before it starts. */
+    static DatabaseLab start(
+            Path root, Path builder, boolean hasTls, Map<String, String> settings, Consumer<LabNode> prepare)
+            throws IOException, InterruptedException {
         LabCluster cluster = LabCluster.of(
                 root,
                 new LabCluster.Layout(List.of(NODE_MIB, NODE_MIB, NODE_MIB), 3, true, Set.of()),
@@ -66,6 +76,7 @@ public final class DatabaseLab implements AutoCloseable {
                     node.setLocalFolder();
                     node.setBridgeProbe();
                     node.setUpdateCommands(root);
+                    prepare.accept(node);
                 });
         DatabaseLab lab = null;
         try {
@@ -88,6 +99,8 @@ public final class DatabaseLab implements AutoCloseable {
     private void bringUp(Path root, boolean hasTls, Map<String, String> settings)
             throws IOException, InterruptedException {
         Path disk = buildGuest(root.resolve("disks"), GUEST_NUMBER);
+        // On a file server, each host has its own account.
+        Files.setPosixFilePermissions(disk, PosixFilePermissions.fromString("rw-rw-rw-"));
         if (hasTls) {
             cluster.requireTls(root);
         }

@@ -42,6 +42,7 @@ final class LabNode {
     private boolean probed;
     private boolean checksBridges;
     private boolean hasLocalFolder;
+    private List<String> mountPrefix = List.of();
     private String updateCommands = "";
     private boolean hasShortLease = true;
     private boolean hasSecondNetwork;
@@ -166,6 +167,11 @@ final class LabNode {
     /** The agent's output. */
     Path log() {
         return root.resolve(name + ".log");
+    }
+
+    /** Sets a command prefix that gives the agent, and all that it starts, mounts of their own. */
+    void setMountPrefix(List<String> prefix) {
+        mountPrefix = List.copyOf(prefix);
     }
 
     /** Gives the host a folder for disks that only it is to use. */
@@ -296,6 +302,7 @@ final class LabNode {
         try {
             ProcessBuilder builder = JavaProcess.drover(
                     List.of(isWitness() ? "witness" : "agent", "--config", config().toString()), environment);
+            builder.command().addAll(0, mountPrefix);
             builder.command().addAll(0, site.prefix());
             agent = JavaProcess.start(
                     builder.redirectErrorStream(true).redirectOutput(ProcessBuilder.Redirect.appendTo(log().toFile())));

@@ -132,8 +132,14 @@ final class Clusters implements AutoCloseable {
 
     /** Starts three nodes with a Linux guest. Skips the test unless it runs as root. */
     DatabaseLab database(boolean hasTls, Map<String, String> settings) throws IOException, InterruptedException {
+        return database(hasTls, settings, node -> {});
+    }
+
+    /** Also lets {@code prepare} change each node before it starts. */
+    DatabaseLab database(boolean hasTls, Map<String, String> settings, Consumer<LabNode> prepare)
+            throws IOException, InterruptedException {
         assumeNamespaces();
-        return closeLater(DatabaseLab.start(folder, Path.of("../deploy/guest/build"), hasTls, settings));
+        return closeLater(DatabaseLab.start(folder, Path.of("../deploy/guest/build"), hasTls, settings, prepare));
     }
 
     /** Starts three nodes on emulated Hyper-V without VMs, with a lease that no load of the machine ends. */
