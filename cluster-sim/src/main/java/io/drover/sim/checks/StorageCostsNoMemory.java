@@ -19,14 +19,22 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * No guest is turned off for its storage while it works, or while no other host could open its files. What counts is
- * the time before the decision, because nobody can know what happens after it.
+ * No guest is turned off for its storage while it works, while no other host could open its files, or within five minutes
+ * of an outage of all hosts from which its own has not recovered. What counts is the time before the decision, because
+ * nobody can know what happens after it.
  */
 final class StorageCostsNoMemory extends Invariant {
     /** The age that a host's answer and its report may have together. */
     private static final long NEWS = 20_000_000_000L;
 
+    /** Hosts need up to this long to conclude from all their samples that a share hangs. */
+    private static final long NOTICED = 40_000_000_000L;
+
+    private static final long RECONNECT_WAIT = 300_000_000_000L;
+
     private final Executions executions;
+    private final Map<VmId, Long> lostByAllSince = new HashMap<>();
+    private final Map<Place, Long> reconnectUntil = new HashMap<>();
     private final List<VmSpec> onShares;
     private final Map<Place, Long> idleAt = new HashMap<>();
     private final Map<Place, Long> wayOutAt = new HashMap<>();
@@ -56,14 +64,30 @@ final class StorageCostsNoMemory extends Invariant {
                 if (couldStartElsewhere(vm, cluster.machine(owner))) {
                     wayOutAt.put(place, now);
                 }
+                followOutage(SimShares.nameOf(vm).orElseThrow(), place, now);
             });
         }
     }
 
-    /** A registration holds its definition open until it is handed over, or the file server drops it. */
+    private void followOutage(String share, Place place, long now) {
+        boolean isLostByAll = true;
+        for (Machine machine : cluster.world().machines()) {
+            if (!machine.hypervisor().shares().hasLost(share)) {
+                isLostByAll = false;
+                reconnectUntil.remove(new Place(place.vm(), machine.id()));
+            }
+        }
+        if (!isLostByAll) {
+            lostByAllSince.remove(place.vm());
+        } else if (now - lostByAllSince.computeIfAbsent(place.vm(), unused -> now) > NOTICED) {
+            reconnectUntil.put(place, now + RECONNECT_WAIT);
+        }
+    }
+
+    /** On either hypervisor, a host that has lost the share cannot release its locks. The file server has to drop them. */
     private boolean couldStartElsewhere(VmSpec vm, Machine owner) {
         SimShares own = owner.hypervisor().shares();
-        return (!cluster.world().hasRegistrations() || own.opens(vm) || own.isDropped(vm.id()))
+        return (own.opens(vm) || own.isDropped(vm.id()))
                 && cluster.world().machines().stream()
                         .anyMatch(other -> !other.id().equals(owner.id())
                                 && other.isUp()
@@ -92,6 +116,9 @@ final class StorageCostsNoMemory extends Invariant {
         long lately = cluster.world().kernel().now() - NEWS;
         if (idleAt.getOrDefault(place, Long.MIN_VALUE) < lately) {
             return Optional.of("it worked");
+        }
+        if (cluster.world().kernel().now() < reconnectUntil.getOrDefault(place, Long.MIN_VALUE)) {
+            return Optional.of("all hosts had lost its share less than five minutes before");
         }
         return wayOutAt.getOrDefault(place, Long.MIN_VALUE) < lately
                 ? Optional.of("no other host could open its files")

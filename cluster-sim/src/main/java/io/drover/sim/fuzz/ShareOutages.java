@@ -32,7 +32,8 @@ record ShareOutages(Chance chance) {
                 all.add(at(
                         at + dice.between(0, 3 * SECOND),
                         new Act.Share(node, share, only, WAYS[dice.below(WAYS.length)])));
-                all.add(at(end + dice.between(3 * SECOND, 9 * SECOND), new Act.Share(node, share, only, Way.REACHED)));
+                long reconnect = dice.between(3 * SECOND, (spread == 1 && node.equals(first) ? 90 : 9) * SECOND);
+                all.add(at(end + reconnect, new Act.Share(node, share, only, Way.REACHED)));
             }
         }
         return all;

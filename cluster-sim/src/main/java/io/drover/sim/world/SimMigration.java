@@ -157,8 +157,16 @@ final class SimMigration {
         Guest copy = copy();
         boolean isThere = copy != null && copy.state == GuestState.INCOMING;
         boolean isLinked = isLinked();
+        if (!source.shares().serves(guest)) {
+            stay(false, "its disks cannot be flushed");
+            return;
+        }
         if (source.world.isAtomic()) {
-            completeAtomically(isThere && isLinked && target.reachesStorage() ? copy : null);
+            // The source keeps the guest unless the target can open its disks.
+            boolean opensDisks = copy != null
+                    && target.reachesStorage()
+                    && target.hypervisor().shares().opens(copy.spec);
+            completeAtomically(isThere && isLinked && opensDisks ? copy : null);
             return;
         }
         // The last message may get through although its answer does not.
@@ -244,7 +252,9 @@ final class SimMigration {
         if (guest.state == state) {
             return;
         }
-        if (state == GuestState.RUNNING) {
+        if (state == GuestState.RUNNING && !source.shares().serves(guest)) {
+            source.shares().stall(guest);
+        } else if (state == GuestState.RUNNING) {
             Optional<HypervisorException> failed = source.execute(guest.spec, guest, why, false);
             if (failed.isPresent()) {
                 source.become(guest, GuestState.PAUSED, "cannot go on");

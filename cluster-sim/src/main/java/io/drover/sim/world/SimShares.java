@@ -25,6 +25,9 @@ public final class SimShares {
     /** How long the file server keeps the handles of a host that has lost it, in nanoseconds. */
     public static final long HANDLES_KEPT = 30 * SECOND;
 
+    /** How long an agent needs to notice and report that its storage is back. */
+    private static final long RECOVERY_NOTICED = 10 * SECOND;
+
     /** The state of the way to a share, or to one disk. */
     public enum Way {
         REACHED,
@@ -58,6 +61,7 @@ public final class SimShares {
 
     private final List<Runnable> hungLooks = new ArrayList<>();
     private boolean isWatching;
+    private long watchUntil;
 
     SimShares(SimHypervisor host) {
         this.host = host;
@@ -106,6 +110,12 @@ public final class SimShares {
         return way(vm).opens();
     }
 
+    /** Returns whether the host has lost a whole share. */
+    public boolean hasLost(String share) {
+        return !host.machine.reachesStorage()
+                || !ways.getOrDefault(SERVER + share, Way.REACHED).opens();
+    }
+
     /** Returns whether a guest's open disk on a share works. True if it has none. */
     boolean serves(Guest guest) {
         return way(guest.spec).servesGuests();
@@ -116,7 +126,7 @@ public final class SimShares {
         return host.kernel.now() - unheardSince.getOrDefault(vm, host.kernel.now()) >= HANDLES_KEPT;
     }
 
-    /** Looks at a disk for a caller. Only Hyper-V tells that a disk is open elsewhere. */
+    /** Looks at a disk for a caller.  */
     public CompletionStage<DiskAccess> look(Program caller, String disk) {
         CompletableFuture<DiskAccess> found = new CompletableFuture<>();
         int life = caller.life();
@@ -137,13 +147,16 @@ public final class SimShares {
     }
 
     private boolean isOpenElsewhere(String disk) {
-        return host.world.hasRegistrations()
-                && Shares.isShared(disk)
-                && host.world
-                        .storage()
-                        .holder(new VmId(disk.substring(disk.lastIndexOf('\\') + 1, disk.lastIndexOf('.'))))
-                        .filter(holder -> !holder.equals(host.self))
-                        .isPresent();
+        if (!disk.startsWith(SERVER)) {
+            return false;
+        }
+        VmId vm = new VmId(disk.substring(disk.lastIndexOf('\\') + 1, disk.lastIndexOf('.')));
+        return host.world
+                .storage()
+                .holder(vm)
+                .filter(holder -> !holder.equals(host.self)
+                        && !host.world.machine(holder).hypervisor().shares().isDropped(vm))
+                .isPresent();
     }
 
     /** Called when a way may have changed. Guests notice at their next request. */
@@ -163,10 +176,14 @@ public final class SimShares {
         if (host.machine.isAwake()) {
             List.copyOf(host.guests.values()).forEach(this::follow);
         }
-        isWatching = !ways.isEmpty()
+        boolean isTroubled = !ways.isEmpty()
                 || !host.machine.reachesStorage()
                 || !unheardSince.isEmpty()
                 || host.guests.values().stream().anyMatch(guest -> guest.stall != Guest.Stall.NONE);
+        if (isTroubled) {
+            watchUntil = host.kernel.now() + RECOVERY_NOTICED;
+        }
+        isWatching = host.kernel.now() < watchUntil;
         if (isWatching) {
             host.kernel.after(SECOND, this::watch);
         }

@@ -8,8 +8,10 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DiskAccess;
 import io.drover.model.DiskSpec;
 import io.drover.model.GuestState;
+import io.drover.model.ProtectedGuests;
 import io.drover.model.Vitals;
 import io.drover.model.VmSpec;
+import io.drover.runtime.guard.PortRestraint;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
@@ -55,6 +57,19 @@ class AilingGuestTest extends EstateFixture {
         site.hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
 
         assertThat(polled(site.one).vitals()).isEqualTo(Vitals.BEATING);
+    }
+
+    @Test
+    void theGuardCountsAStalledGuestAsPausedAndDoesNotSaveIt() {
+        Vm vm = running();
+        VmSpec spec = recorded();
+        new OtherHands(hv1, vm).stallStorage();
+        PortRestraint guard = new PortRestraint(site.one, identifier -> false);
+
+        assertThat(guard.guests(ProtectedGuests.named(spec.id())).get(spec.id()))
+                .isCompletedWithValue(false);
+        assertThatThrownBy(() -> guard.save(spec.id())).hasMessageContaining("while its storage fails");
+        assertThat(polled(site.one).state()).isEqualTo(GuestState.PAUSED);
     }
 
     @Test

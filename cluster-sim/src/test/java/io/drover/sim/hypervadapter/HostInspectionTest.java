@@ -201,7 +201,8 @@ class HostInspectionTest {
         site.hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
         assertThat(guests(VM))
                 .containsExactly(new HostFinding(
-                        HealthLevel.WARNING, "VM 'web': its storage cannot be reached: it can only be turned off"));
+                        HealthLevel.WARNING,
+                        "VM 'web': its storage cannot be reached: restore the host's access to it"));
         assertThat(guests(OTHER)).isEmpty();
 
         site.hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, false);

@@ -173,7 +173,7 @@ class HypervPollTest {
         hosts.misbehave("HV1", Misbehaviour.STORAGE_GONE, true);
         assertThat(host.guests())
                 .extracting(GuestStatus::message)
-                .containsOnly("its storage cannot be reached: it can only be turned off");
+                .containsOnly("its storage cannot be reached: restore the host's access to it");
         assertThat(host.guests()).extracting(GuestStatus::vitals).containsOnly(Vitals.STALLED);
     }
 

@@ -4,6 +4,7 @@ import io.drover.model.EventKind;
 import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.Severity;
+import io.drover.model.Shares;
 import io.drover.model.VmFailure;
 import java.time.Duration;
 import java.util.Optional;
@@ -45,6 +46,13 @@ final class StartObstacles {
         return true;
     }
 
+    private static boolean isSavedOnShare(TrackedVm vm) {
+        SeenVm seen = vm.record();
+        return vm.is(GuestState.SAVED)
+                && seen != null
+                && !Shares.disksOf(seen.record().spec()).isEmpty();
+    }
+
     private Optional<String> awaited(TrackedVm vm, FailureKind kind) {
         Optional<String> handles = deadHost(vm, kind)
                 .map(node ->
@@ -66,6 +74,10 @@ final class StartObstacles {
      * and the other causes may be this host's alone.
      */
     boolean isInVain(TrackedVm vm, FailureKind kind) {
+        if ((kind == FailureKind.STORAGE_AWAY || kind == FailureKind.STORAGE_FULL) && isSavedOnShare(vm)) {
+            // Only the coordinator knows whether another host could start it, which is worth its memory.
+            return false;
+        }
         boolean isLocked = kind == FailureKind.STORAGE_LOCKED || kind == FailureKind.IMPORT_FAILED;
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean mayBeStale = isRegistered

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.view.VmIndex;
+import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
@@ -12,11 +13,12 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /**
  * An order to cancel a move attempt, for its source or, once that is gone, for its target. It is included in every
- * response to that node's reports until the attempt ends. It follows from the records, so it outlives the coordinator.
+ * response to that node's reports until the attempt ends. It follows from records and reports, so it outlives the coordinator.
  *
  * @param operation the operation that moves the VM
  */
@@ -63,6 +65,25 @@ public record CancelOrder(VmId vm, OperationId operation, int attempt, String re
                     && migrating.target().equals(target)
                     && isGone.test(migrating.source())) {
                 orders.add(new CancelOrder(vm.id(), migrating.operation(), migrating.attempt(), "its source is gone"));
+            }
+        }
+        return orders;
+    }
+
+    /**
+     * Returns the migrations from a node whose target has lost a disk that does not move with the VM.
+     *
+     * @param hosts what each node has last reported
+     */
+    public static List<CancelOrder> forLostStorage(VmIndex vms, NodeId source, Function<NodeId, HostAbilities> hosts) {
+        List<CancelOrder> orders = new ArrayList<>();
+        for (VmRecord vm : vms.on(source)) {
+            if (vm.phase() instanceof Phase.Migrating move && move.source().equals(source)) {
+                hosts.apply(move.target()).lostDisks(vm.spec()).stream()
+                        .filter(disk -> !move.storage().covers(disk))
+                        .findFirst()
+                        .ifPresent(disk -> orders.add(new CancelOrder(
+                                vm.id(), move.operation(), move.attempt(), move.target() + " does not reach " + disk)));
             }
         }
         return orders;

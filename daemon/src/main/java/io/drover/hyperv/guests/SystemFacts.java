@@ -114,7 +114,7 @@ public record SystemFacts(
         return state() == GuestState.RUNNING || state() == GuestState.PAUSED;
     }
 
-    /** Returns whether its files are unreachable or open on another host, so it can only be turned off. */
+    /** Returns whether its files are unreachable or open on another host. A guest may continue when they are back. */
     public boolean isStorageLost() {
         return !status.isEmpty() && status.get(0) == STORAGE_LOST;
     }
@@ -140,7 +140,7 @@ public record SystemFacts(
     /** Describes a storage or overall health problem; empty if there is none. */
     public String illness() {
         if (isStorageLost()) {
-            return "its storage cannot be reached: it can only be turned off";
+            return "its storage cannot be reached: restore the host's access to it";
         } else if (hasCriticalIo()) {
             return "its disks answer with a critical error (OperationalStatus " + CRITICAL_IO
                     + "): look at its storage, and whether it is full";

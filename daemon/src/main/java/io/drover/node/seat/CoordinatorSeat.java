@@ -271,7 +271,7 @@ public final class CoordinatorSeat implements Election.Listener {
         // Most reports need no view, and one is costly to make.
         Supplier<ClusterView> view = () -> view().orElseThrow();
         return new NodeOrders(
-                mirror.records().cancellations(node),
+                mirror.records().cancellations(node, heard::abilities),
                 waiting.isEmpty() ? new TreeSet<>() : AwaitedReports.listings(view.get(), waiting, node),
                 isWitness(node)
                         ? Map.of()

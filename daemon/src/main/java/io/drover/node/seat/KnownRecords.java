@@ -16,6 +16,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.ClusterSettings;
 import io.drover.model.FeatureLevel;
+import io.drover.model.HostAbilities;
 import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -36,6 +37,7 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -151,12 +153,13 @@ final class KnownRecords {
     }
 
     /** Returns the moves a node must cancel now. */
-    List<CancelOrder> cancellations(NodeId node) {
+    List<CancelOrder> cancellations(NodeId node, Function<NodeId, HostAbilities> hosts) {
         Predicate<NodeId> isGone = source -> Optional.ofNullable(nodes.get(source))
                 .filter(NodeStates::isGone)
                 .isPresent();
         List<CancelOrder> orders = new ArrayList<>(CancelOrder.forSource(vms, operations, node));
         orders.addAll(CancelOrder.forTarget(vms, node, isGone));
+        orders.addAll(CancelOrder.forLostStorage(vms, node, hosts));
         return orders;
     }
 

@@ -3,6 +3,7 @@ package io.drover.node.seat;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
+import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
 import io.drover.model.NodeReport;
@@ -73,5 +74,11 @@ final class LatestReports {
     boolean allReadStepPages() {
         return heard.values().stream()
                 .allMatch(last -> last.report().abilities().featureLevel() >= FeatureLevel.STEP_PAGES);
+    }
+
+    /** Returns what a node has last said that it offers. */
+    HostAbilities abilities(NodeId node) {
+        NodeView.Heard last = byNode().get(node);
+        return last == null ? HostAbilities.UNKNOWN : last.report().abilities().host();
     }
 }

@@ -7,9 +7,11 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -41,6 +43,9 @@ public final class PortRestraint implements Restraint {
     /** The identifiers of the guests in the last listing; empty where a name is ambiguous. */
     private volatile Map<VmId, String> known = Map.of();
 
+    /** The guests that the last listing found without their storage. */
+    private volatile Set<VmId> stalled = Set.of();
+
     /** The guests that were turned off, and of which the hypervisor has said nothing since. */
     private final Set<VmId> ended = ConcurrentHashMap.newKeySet();
 
@@ -59,14 +64,19 @@ public final class PortRestraint implements Restraint {
         hypervisor.learn(listed);
         Map<VmId, Boolean> executing = new TreeMap<>();
         Map<VmId, String> identifiers = new TreeMap<>();
+        Set<VmId> withoutStorage = new HashSet<>();
         for (GuestStatus guest : hypervisor.guests()) {
             listed.vmOf(guest).filter(vm -> guest.state().isInMemory()).ifPresent(vm -> {
                 // Two guests can pass for a VM only if its identifier was never known.
                 executing.merge(vm, guest.state() == GuestState.RUNNING, Boolean::logicalOr);
                 identifiers.merge(vm, guest.hypervisorId(), (one, other) -> "");
+                if (guest.vitals() == Vitals.STALLED) {
+                    withoutStorage.add(vm);
+                }
             });
         }
         known = identifiers;
+        stalled = withoutStorage;
         ended.clear();
         // A guest with a known identifier can be paused without searching all guests.
         identifiers.forEach(
@@ -84,6 +94,13 @@ public final class PortRestraint implements Restraint {
 
     @Override
     public void save(VmId vm) {
+        if (stalled.contains(vm)) {
+            // The memory would go to the storage that has failed, and a save that breaks off may lose it.
+            throw new HypervisorException(
+                    HypervisorException.Kind.STORAGE_AWAY,
+                    "VM '" + vm + "' is not saved while its storage fails",
+                    "check the file server");
+        }
         hypervisor.control(vm, GuestControl.SAVE);
     }
 

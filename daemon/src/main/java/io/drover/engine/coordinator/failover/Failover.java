@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.model.DesiredState;
 import io.drover.model.EventKind;
 import io.drover.model.FeatureLevel;
@@ -73,6 +74,8 @@ public final class Failover {
         Optional<NodeRecord> record =
                 Optional.ofNullable(round.view().nodes().get(owner)).map(NodeView::record);
         if (gone.contains(owner)
+                && record.filter(node -> StorageStay.applies(round.view(), node, vm))
+                        .isEmpty()
                 && record.filter(node -> ShutdownStay.staysWith(round.view(), node, vm))
                         .isEmpty()) {
             give(round, vm, owner, Set.of(owner), owner + " is gone");

@@ -41,6 +41,7 @@ public final class HealthWatch {
 
     private static final double HALF_IDLE = 0.5;
 
+    private final SharedOutages outages = new SharedOutages();
     private final Blame blame = new Blame();
     private final Improvements improvements = new Improvements();
     private final Streaks<NodeId> failingUnheard = new Streaks<>();
@@ -74,6 +75,7 @@ public final class HealthWatch {
                 ailingSince(hosts, view),
                 lost.are(lostShares(hosts), view.now()),
                 cutOff.are(cutOffVms(hosts, view), view.now()),
+                outages.seen(hosts),
                 doubted.are(doubts(hosts), view.now()),
                 busy(hosts),
                 overloaded.are(heavy, view.now()),

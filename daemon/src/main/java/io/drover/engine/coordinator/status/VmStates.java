@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.model.Cause;
 import io.drover.model.DesiredState;
 import io.drover.model.FencingState;
@@ -217,7 +218,7 @@ public final class VmStates {
                 Optional.of(
                         vm.spec().isUnleased()
                                 ? new Found(VmState.UNMONITORED, Cause.HOST_DOWN, () -> withoutLease(owner))
-                                : Found.waiting(Cause.HOST_DOWN, () -> owner + " is down; " + release(vm, view)));
+                                : Found.waiting(Cause.HOST_DOWN, () -> owner + " is down; " + release(vm, node, view)));
             case ISOLATED ->
                 Optional.of(new Found(
                         VmState.UNMONITORED,
@@ -245,10 +246,13 @@ public final class VmStates {
                                 + "; nothing proves that it does not run there");
     }
 
-    private static String release(VmRecord vm, ClusterView view) {
+    private static String release(VmRecord vm, NodeView owner, ClusterView view) {
         if (vm.has(OutsideAct.Kind.SAVED)) {
             return "its saved memory is there; to start it without: drover vm start "
                     + vm.id().argument();
+        }
+        if (StorageStay.applies(view, owner.record(), vm)) {
+            return "it fails over when another host reaches its storage";
         }
         return view.settings().failover().isArmed(view.now())
                 ? "it is about to be given to another node"

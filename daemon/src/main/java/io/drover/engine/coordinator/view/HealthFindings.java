@@ -23,6 +23,7 @@ import java.util.Set;
  * @param ailingSince for each guest that is silent or stalled on its owner, since when it has been so in the same way
  * @param lostSince for each share that a host does not reach, since when
  * @param cutOffSince for each VM whose owner has lost disks of it, since when another host reaches them
+ * @param notRecovered the hosts that have not reached a share since all hosts lost it, or may have
  * @param doubtedSince for all that a host cannot find out, since when
  * @param busy the hosts whose guests use most of their processors, while another host is half idle
  * @param overloadedSince for each overloaded host, since when
@@ -38,6 +39,7 @@ public record HealthFindings(
         Map<VmId, Instant> ailingSince,
         Map<LostShare, Instant> lostSince,
         Map<VmId, Instant> cutOffSince,
+        Set<LostShare> notRecovered,
         Map<HostDoubt, Instant> doubtedSince,
         Set<NodeId> busy,
         Map<NodeId, Instant> overloadedSince,
@@ -46,8 +48,8 @@ public record HealthFindings(
         implements HealthFindingsBuilder.With {
 
     public static final HealthFindings NONE = new HealthFindings(
-            Map.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(),
-            Map.of(), Map.of());
+            Map.of(), Set.of(), Set.of(), Map.of(), Map.of(), Map.of(), Map.of(), Set.of(), Map.of(), Set.of(),
+            Map.of(), Map.of(), Map.of());
 
     /** A host that has just started, or has had a few errors, needs no attention. */
     private static final Duration SHORT_DOUBT = Duration.ofSeconds(30);
@@ -68,6 +70,7 @@ public record HealthFindings(
         lostSince = inOrder(lostSince);
         cutOffSince = inOrder(cutOffSince);
         doubtedSince = inOrder(doubtedSince);
+        notRecovered = Set.copyOf(notRecovered);
         busy = Set.copyOf(busy);
         overloadedSince = inOrder(overloadedSince);
         improvedAt = Map.copyOf(improvedAt);

@@ -34,9 +34,7 @@ public record LostDisks(VmSpec vm, NodeView owner, List<String> paths) {
 
     private boolean isIdle(GuestReport guest) {
         if (!guest.isInMemory()) {
-            // The disks of a saved guest are closed, and so do not show whether its definition is still held.
-            return guest.state() != GuestState.SAVED
-                    || Shares.of(vm.definition()).isEmpty();
+            return true;
         }
         List<DiskAccess> found =
                 Shares.disksOf(vm).stream().map(owner.abilities()::access).toList();

@@ -2,20 +2,31 @@ package io.drover.engine.coordinator.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.DiskAccess;
 import io.drover.model.DiskSpec;
+import io.drover.model.HostAbilities;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.Phase;
 import io.drover.model.ShareReach;
+import io.drover.model.StoragePlan;
 import io.drover.model.Vitals;
+import io.drover.model.VmRecord;
 import io.drover.model.VmSpec;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class StorageLossTest extends HealthFixture {
     private static final String DISK = SHARE + "/a.img";
@@ -140,6 +151,75 @@ class StorageLossTest extends HealthFixture {
                 });
 
         assertThat(cluster.operations()).isEmpty();
+    }
+
+    private void allLoseIt() {
+        cluster.hosts()
+                .values()
+                .forEach(host -> host.reaches(SHARE, ShareReach.HUNG).finds(DISK, DiskAccess.HUNG));
+        cluster.ticks(30);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void afterAnOutageOfAllHostsTheOthersGetFiveMinutes(boolean coordinatorChanges) {
+        allLoseIt();
+        cluster.host("hv4").reaches(SHARE, QUICK).finds(DISK, DiskAccess.READ);
+        cluster.ticks(5);
+        if (coordinatorChanges) {
+            cluster.newCoordinator();
+        }
+
+        assertThat(cluster.ticks(290).operations()).isEmpty();
+        assertThat(cluster.ticks(25).nodeOf("a")).isEqualTo("hv4");
+    }
+
+    @Test
+    void aHostThatHasRecoveredGetsTheUsualWaitNextTime() {
+        allLoseIt();
+        cluster.host("hv1").reaches(SHARE, QUICK).finds(DISK, DiskAccess.READ);
+        cluster.host("hv4").reaches(SHARE, QUICK).finds(DISK, DiskAccess.READ);
+        cluster.ticks(5);
+
+        ownerLosesIt();
+
+        assertThat(cluster.ticks(70).nodeOf("a")).isEqualTo("hv4");
+    }
+
+    @Test
+    void aFencedHostKeepsItsVmUntilAnotherReachesTheShare() {
+        allLoseIt();
+        cluster.host("hv1").powerOff();
+        cluster.ticks(60);
+        assertThat(VmStates.of(cluster.vm("a"), cluster.view()).message())
+                .isEqualTo("hv1 is down; it fails over when another host reaches its storage");
+
+        cluster.host("hv4").reaches(SHARE, QUICK).finds(DISK, DiskAccess.READ);
+        assertThat(cluster.ticks(3).nodeOf("a")).isEqualTo("hv4");
+    }
+
+    @Test
+    void aMigrationIsCancelledOnlyIfItsTargetLosesADiskThatStays() {
+        assertThat(cancellations("hv4", StoragePlan.NONE))
+                .extracting(CancelOrder::reason)
+                .containsExactly("hv4 does not reach " + DISK);
+        assertThat(cancellations("hv1", StoragePlan.NONE)).isEmpty();
+        assertThat(cancellations("hv4", new StoragePlan("/other", new TreeMap<>())))
+                .isEmpty();
+    }
+
+    private List<CancelOrder> cancellations(String withoutShare, StoragePlan plan) {
+        NodeId source = new NodeId("hv1");
+        VmRecord placed = cluster.vm("a");
+        cluster.put(
+                placed.migrating(new Phase.Migrating(source, 1, new NodeId("hv4"), new OperationId("op-1"), 1, plan)));
+        List<CancelOrder> orders = CancelOrder.forLostStorage(
+                cluster.view().vms(),
+                source,
+                node -> HostAbilities.UNKNOWN.withShares(
+                        Map.of(SHARE, node.value().equals(withoutShare) ? ShareReach.HUNG : QUICK)));
+        cluster.put(placed);
+        return orders;
     }
 
     @Test

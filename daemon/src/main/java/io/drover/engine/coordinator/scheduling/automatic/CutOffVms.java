@@ -5,14 +5,17 @@ import io.drover.engine.coordinator.scheduling.operations.RestartSteps;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HealthFindings.LostShare;
 import io.drover.engine.coordinator.view.LostDisks;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
 import io.drover.model.DesiredState;
 import io.drover.model.EventKind;
 import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
 import io.drover.model.HealthPolicy;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
@@ -24,6 +27,7 @@ import io.drover.model.Purpose;
 import io.drover.model.Reason;
 import io.drover.model.Severity;
 import io.drover.model.VmRecord;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,6 +39,9 @@ import java.util.Optional;
  * memory.
  */
 public final class CutOffVms {
+    /** After an outage of all hosts, their clients reconnect to the file server minutes apart. */
+    private static final Duration RECONNECT_WAIT = Duration.ofMinutes(5);
+
     private CutOffVms() {}
 
     public static void advance(Round round) {
@@ -55,12 +62,29 @@ public final class CutOffVms {
         List<VmRecord> due = new ArrayList<>();
         view.findings().health().cutOffSince().forEach((vm, since) -> {
             if (HealthPolicy.isOver(view.settings().health().storageWait(), since, view.now())) {
-                round.vm(vm).filter(record -> mayRestart(round, record)).ifPresent(due::add);
+                round.vm(vm)
+                        .filter(record -> mayRestart(round, record) && !awaitsReconnect(view, record, since))
+                        .ifPresent(due::add);
             }
         });
         for (VmRecord vm : MovePlanner.inOrder(round, due)) {
             ofIdleGuest(view, vm).ifPresent(lost -> restart(round, vm, lost));
         }
+    }
+
+    /** A guest that is off has no memory to wait for. */
+    private static boolean awaitsReconnect(ClusterView view, VmRecord vm, Instant reachedElsewhereAt) {
+        if (HealthPolicy.isOver(RECONNECT_WAIT, reachedElsewhereAt, view.now())) {
+            return false;
+        }
+        NodeView owner = vm.phase().node().flatMap(view::node).orElse(null);
+        return owner != null
+                && owner.guest(vm.id())
+                        .filter(guest -> guest.state() != GuestState.OFF)
+                        .isPresent()
+                && owner.abilities().sharesOf(vm.spec()).stream()
+                        .map(share -> new LostShare(owner.id(), share))
+                        .anyMatch(view.findings().health().notRecovered()::contains);
     }
 
     private static Optional<LostDisks> ofIdleGuest(ClusterView view, VmRecord vm) {
