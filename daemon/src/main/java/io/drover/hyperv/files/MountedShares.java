@@ -1,5 +1,6 @@
 package io.drover.hyperv.files;
 
+import java.util.zip.CRC32C;
 import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hypervisor.Mounts;
 import java.io.IOException;
@@ -99,9 +100,12 @@ public final class MountedShares implements ShareFiles {
         });
     }
 
-    private static String digest(byte[] content) throws NoSuchAlgorithmException {
-        return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(content));
-    }
+    /** A checksum is enough to notice a change, and a cryptographic hash would add processor time to each failover. */
+private static String digest(byte[] content) {
+CRC32C checksum = new CRC32C();
+checksum.update(content);
+return Long.toHexString(checksum.getValue());
+}
 
     @Override
     public long size(String file) throws IOException {
