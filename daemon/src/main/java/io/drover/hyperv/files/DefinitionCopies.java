@@ -163,7 +163,7 @@ public final class DefinitionCopies {
      */
     public boolean fetchCheckpoints(DefinitionPath copy, String folder) throws IOException {
         Optional<Origin> found = Origin.of(files, copy);
-        if (found.isEmpty()) {
+        if (found.isEmpty() || found.get().predecessor().checkpoints().equalsIgnoreCase(folder)) {
             return false;
         }
         Origin origin = found.get();

@@ -74,7 +74,7 @@ final class VmFiles {
                     .toList();
         }
         List<String> all = identifiersAmong(names);
-        List<String> named = all.isEmpty() ? all : mentionedIn(definition.file(), all);
+        List<String> named = all.isEmpty() ? all : namedBy(definition, all);
         List<Transfer> found = new ArrayList<>();
         for (String id : named.isEmpty() && !checkpointDisks.isEmpty() ? all : named) {
             boolean isOwn = named.contains(id)
@@ -90,7 +90,12 @@ final class VmFiles {
         return found;
     }
 
-    /** Returns whether a checkpoint legibly names disks, and none of them is one of this VM's. */
+    /** A planned VM may hold its definition exclusively. Its checkpoints are then recognised by their own contents. */
+private List<String> namedBy(DefinitionPath definition, List<String> checkpoints) throws IOException {
+try { return mentionedIn(definition.file(), checkpoints); } catch (ShareFiles.InUse e) { return List.of(); }
+}
+
+/** Returns whether a checkpoint legibly names disks, and none of them is one of this VM's. */
     private boolean hasOnlyOtherDisks(String checkpoint, List<String> checkpointDisks) throws IOException {
         List<String> stems = checkpointDisks.stream()
                 .map(disk -> ShareFiles.nameOf(DiskNames.diskOf(disk)))
