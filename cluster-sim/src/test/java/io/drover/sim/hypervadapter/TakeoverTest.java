@@ -160,16 +160,17 @@ class TakeoverTest {
     }
 
     @Test
-void aVmWithACheckpointStartsOnAHostThatHoldsDefinitionsExclusively() throws IOException {
-hosts.misbehave("HV2", Misbehaviour.DEFINITION_EXCLUSIVE, true);
-vm.hands("HV1").checkpoint();
+    void aVmWithACheckpointStartsOnAHostThatHoldsDefinitionsExclusively() throws IOException {
+        hosts.misbehave("HV2", Misbehaviour.DEFINITION_EXCLUSIVE, true);
+        vm.hands("HV1").checkpoint();
 
-failOver("HV1", "HV2");
+        failOver("HV1", "HV2");
 
-runsWithoutLoss("HV2");
-}
+        runsWithoutLoss("HV2");
+    }
 
-@Test void aCarelessRemovalIsNoticed() throws IOException {
+    @Test
+    void aCarelessRemovalIsNoticed() throws IOException {
         hosts.misbehave("HV1", Misbehaviour.CRITICAL_REMOVAL_MERGES, true);
         vm.hands("HV1").checkpoint();
         failOver("HV1", "HV2");

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Has a fenced host's handles on a VM's files closed: before the VM's first start here, and again while that start waits.
@@ -31,17 +30,7 @@ final class HandleClosing {
 
     private static final Duration RETRY = Duration.ofSeconds(10);
 
-    /** The state for one stay of a VM. */
-    static final class Attempts {
-        private Instant confirmedUntil = Instant.MIN;
-        private Instant nextAt = Instant.MIN;
-        private @Nullable Instant startBy;
-        private boolean isStartReleased;
-        private @Nullable ClosedHandles last;
-        private String reported = "";
-    }
-
-    private record OpenCall(long id, Instant begunAt, Attempts attempts) {}
+    private record OpenCall(long id, Instant begunAt, ClosingAttempts attempts) {}
 
     private final CoreState core;
     private final Actions actions;
@@ -55,7 +44,7 @@ final class HandleClosing {
 
     /** Notes the coordinator's confirmation that the VM's former host is still fenced. */
     void confirmed(TrackedVm vm) {
-        Attempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.stay().closing;
         attempts.confirmedUntil = core.in(CONFIRMED_FOR);
         if (attempts.startBy != null || vm.startWait.isWaiting()) {
             closeIfDue(vm);
@@ -64,7 +53,7 @@ final class HandleClosing {
 
     /** Returns whether a start may open the VM's files now. If not, the VM is evaluated again when it may. */
     boolean mayOpen(TrackedVm vm, VmRecord record) {
-        Attempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.stay().closing;
         if (attempts.isStartReleased || !closesFirst(record)) {
             return true;
         }
@@ -94,7 +83,7 @@ final class HandleClosing {
     }
 
     private void closeIfDue(TrackedVm vm) {
-        Attempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.stay().closing;
         if (mayClose(vm) && !calls.containsKey(vm.id) && !core.now.isBefore(attempts.nextAt)) {
             boolean overSmb = core.settings.failover().closeHandles();
             actions.call(
@@ -139,7 +128,7 @@ final class HandleClosing {
             return;
         }
         calls.remove(vm.id);
-        Attempts attempts = call.attempts();
+        ClosingAttempts attempts = call.attempts();
         attempts.last = result;
         attempts.isStartReleased = true;
         attempts.nextAt = call.begunAt().plus(RETRY);

@@ -24,7 +24,7 @@ final class Stay {
     @Nullable
     DefinitionCopy copy;
 
-    final HandleClosing.Attempts closing = new HandleClosing.Attempts();
+    final ClosingAttempts closing = new ClosingAttempts();
 
     /** The definition on record when it was last searched for; empty if it never was. */
     String searchedDefinition = "";

@@ -1,6 +1,5 @@
 package io.drover.hyperv.files;
 
-import java.util.zip.CRC32C;
 import io.drover.hyperv.files.ShareException.Kind;
 import io.drover.hypervisor.Mounts;
 import java.io.IOException;
@@ -8,16 +7,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystems;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.zip.CRC32C;
 
 /**
  * The shares as this process's operating system shows them. Adds time limits and temporary files to {@link FileCalls}.
@@ -101,11 +98,11 @@ public final class MountedShares implements ShareFiles {
     }
 
     /** A checksum is enough to notice a change, and a cryptographic hash would add processor time to each failover. */
-private static String digest(byte[] content) {
-CRC32C checksum = new CRC32C();
-checksum.update(content);
-return Long.toHexString(checksum.getValue());
-}
+    private static String digest(byte[] content) {
+        CRC32C checksum = new CRC32C();
+        checksum.update(content);
+        return Long.toHexString(checksum.getValue());
+    }
 
     @Override
     public long size(String file) throws IOException {

@@ -91,11 +91,15 @@ final class VmFiles {
     }
 
     /** A planned VM may hold its definition exclusively. Its checkpoints are then recognised by their own contents. */
-private List<String> namedBy(DefinitionPath definition, List<String> checkpoints) throws IOException {
-try { return mentionedIn(definition.file(), checkpoints); } catch (ShareFiles.InUse e) { return List.of(); }
-}
+    private List<String> namedBy(DefinitionPath definition, List<String> checkpoints) throws IOException {
+        try {
+            return mentionedIn(definition.file(), checkpoints);
+        } catch (ShareFiles.InUse e) {
+            return List.of();
+        }
+    }
 
-/** Returns whether a checkpoint legibly names disks, and none of them is one of this VM's. */
+    /** Returns whether a checkpoint legibly names disks, and none of them is one of this VM's. */
     private boolean hasOnlyOtherDisks(String checkpoint, List<String> checkpointDisks) throws IOException {
         List<String> stems = checkpointDisks.stream()
                 .map(disk -> ShareFiles.nameOf(DiskNames.diskOf(disk)))
