@@ -4,11 +4,12 @@ import io.drover.model.DefinitionPath;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.GuestState;
 import io.drover.model.Phase;
+import io.drover.model.Shares;
 import io.drover.model.VmRecord;
 import java.util.Optional;
 
 /**
- * Corrects a record that names a failover's folder which no longer exists, because somebody has restored a backup or
+ * Corrects a record that names a definition which no longer exists, because somebody has restored a backup or
  * rolled the share back. A host without a registration notices that in its takeover. These rules are for the VM's last
  * owner, which has a registration and may be the only host.
  */
@@ -55,9 +56,8 @@ final class LostDefinitions {
                 && core.lease.mayBegin()
                 && core.settings.failover().mode() != FailoverPolicy.Mode.SAFE_MODE
                 && !vm.hasSession
-                && DefinitionPath.of(record.spec().definition())
-                        .filter(DefinitionPath::isCopy)
-                        .isPresent();
+                && Shares.isShared(record.spec().definition())
+                && DefinitionPath.of(record.spec().definition()).isPresent();
     }
 
     /** Notes the result of a search. */
