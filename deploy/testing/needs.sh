@@ -56,6 +56,13 @@ needs_peers() {
     needs_python_module aiosmtpd python3-aiosmtpd
 }
 
+needs_samba() {
+    needs /usr/sbin/smbd samba
+    needs setfacl acl
+    needs ip iproute2
+    [[ $(/sbin/ldconfig -p) == *libfuse.so.2* ]] || lacks libfuse2
+}
+
 # A node from another source includes its own npm.
 needs_node() {
     needs node nodejs
@@ -78,6 +85,7 @@ needs_of_classes() { # CLASS,...
     mapfile -t files < <(files_of "$1")
     ! grep -qE '@Tag\("extended"\)|@WithClusters' "${files[@]}" || needs_qemu
     ! grep -q '@Tag("extended")' "${files[@]}" || needs_peers
+    ! grep -q '@Tag("samba")' "${files[@]}" || needs_samba
     ! grep -q DatabaseLab "${files[@]}" || needs_linux_guest
     ! grep -qE 'SharePath|bindfs' "${files[@]}" || needs bindfs bindfs
     if grep -q check-page "${files[@]}"; then
@@ -105,6 +113,12 @@ needs_of() { # PART
             needs bindfs bindfs
             needs_qemu
             needs_peers
+            ;;
+        samba)
+            needs_root samba
+            needs_samba
+            needs_qemu
+            needs_linux_guest
             ;;
         page)
             needs_qemu

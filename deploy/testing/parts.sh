@@ -7,7 +7,7 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
-    printf '%s\n' extended search clusters page situations login scripts quickstart quickstart-hyperv
+    printf '%s\n' extended search clusters samba page situations login scripts quickstart quickstart-hyperv
     upgrade_parts | sed -n '$p'
 }
 
@@ -22,10 +22,10 @@ upgrade_parts() { releases | awk '{ print "upgrade-" $2 }'; }
 # Prints both tiers in parts that are short enough for .ci/run: the cluster tests come in groups of classes.
 rotating_parts() {
     { full_parts && release_parts; } | grep -vxE '(long-)?clusters'
-    local clusters alone='@Tag\("release"\)|@Isolated'
+    local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
     mapfile -t clusters < <(cluster_tests)
-    # Two clusters run at a time. A class with long tests is a part of its own.
-    grep -LE "$alone" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
+    # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba run in "samba".
+    grep -LE "$alone|$samba" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
     grep -lE "$alone" "${clusters[@]}" | class_names
 }
 
@@ -176,9 +176,10 @@ run_part() { # PART
         fast) run_tests -Dtest.tags='none()' -Dcontract.seeds=3 ;;
         usual) run_usual ;;
         regressions) run_classes ScenariosTest ;;
-        extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release)' ;;
+        extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release | samba)' ;;
         search) run_tests -Pfull -Dtest.tags='search & !release' ;;
-        clusters) run_clusters 'laboratory & !(smoke | release)' ;;
+        clusters) run_clusters 'laboratory & !(smoke | release | samba)' ;;
+        samba) run_clusters 'samba & !release' ;;
         long-clusters) run_clusters 'laboratory & release' ;;
         seeds)
             run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \

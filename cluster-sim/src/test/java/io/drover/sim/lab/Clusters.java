@@ -1,12 +1,14 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.coordination.ensemble.TestPorts;
 import io.drover.sim.os.Shell;
+import io.drover.sim.samba.SambaAssumptions;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -159,6 +161,22 @@ final class Clusters implements AutoCloseable {
             cluster.setLease(lease);
             return cluster;
         }
+    }
+
+    /** Starts two emulated Hyper-V hosts and a witness, on a Samba share of 256 MiB. Skips the test unless it runs as root. */
+    HypervCluster hypervOnSamba(boolean hasLeases, Duration lease) throws IOException {
+        SambaAssumptions.assumeSamba();
+        // Samba cleans up after the emulator is killed. The folder can be deleted only after that.
+        closeLater(() -> await("Samba's mounts are gone")
+                .atMost(Lab.LIMIT)
+                .until(() -> !Files.readString(Path.of("/proc/self/mounts")).contains(folder + "/")));
+        HypervCluster cluster = closeLater(new HypervCluster(
+                folder, Map.of("DROVER_SIM_SAMBA", hasLeases ? "leases" : "no-leases", "DROVER_SIM_SAMBA_MIB", "256")));
+        synchronized (STARTING) {
+            cluster.up(0, "--witness");
+            cluster.setLease(lease);
+        }
+        return cluster;
     }
 
     /** Only for isolated tests: a busy machine delays the pause of an emulated guest until the guard turns it off. */

@@ -56,6 +56,11 @@ final class HypervCluster implements AutoCloseable {
      * @param home an empty folder that takes the place of the account's
      */
     HypervCluster(Path home) throws IOException {
+        this(home, Map.of());
+    }
+
+    /** Gives the cluster's commands and its emulator further environment variables. */
+    HypervCluster(Path home, Map<String, String> variables) throws IOException {
         this.home = home;
         directory = home.resolve(FOLDER);
         Path program = Files.createDirectory(home.resolve("bin")).resolve("drover-sim");
@@ -69,11 +74,9 @@ final class HypervCluster implements AutoCloseable {
                                 String.join(" ", JavaProcess.FLAGS),
                                 DroverSim.class.getName()));
         assertThat(program.toFile().setExecutable(true)).isTrue();
-        environment = Map.of(
-                "PATH",
-                program.getParent() + ":" + System.getenv("PATH"),
-                "JDK_JAVA_OPTIONS",
-                "-Duser.home='" + home + "'");
+        environment = new HashMap<>(variables);
+        environment.put("PATH", program.getParent() + ":" + System.getenv("PATH"));
+        environment.put("JDK_JAVA_OPTIONS", "-Duser.home='" + home + "'");
     }
 
     /** Starts the cluster, with further options of {@code drover local up}. */
@@ -145,7 +148,7 @@ final class HypervCluster implements AutoCloseable {
 
     /** What the guests wrote to their own disks. */
     GuestTicks truth() {
-        return GuestTicks.read(directory.resolve("hyperv-hosts"));
+        return GuestTicks.read(directory.resolve("hyperv-hosts").resolve("storage"));
     }
 
     /** Where the emulated hosts are: {@code hosts} and {@code control}. */
