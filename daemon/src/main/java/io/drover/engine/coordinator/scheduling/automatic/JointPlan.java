@@ -119,7 +119,10 @@ public final class JointPlan {
         if (able.size() < ready.size()) {
             plan = RoomMaking.plan(round, settled, demands);
         }
-        if (plan.shifts().isEmpty() && Preemptions.advance(round, settled, plan)) {
+        if (!plan.shifts().isEmpty() && Preemptions.isRoomUnreported(round)) {
+            // A move would make the same room a second time, and the VM would have been shut down in vain.
+            plan = spread(round, settled, demands);
+        } else if (plan.shifts().isEmpty() && Preemptions.advance(round, settled, plan)) {
             plan = RoomMaking.plan(round, settled(round, hosts), demands);
         }
         carryOut(round, plan);

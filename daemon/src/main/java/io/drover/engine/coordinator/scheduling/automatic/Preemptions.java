@@ -60,7 +60,7 @@ final class Preemptions {
      * @return whether VMs are shut down, so that the plan is outdated
      */
     static boolean advance(Round round, List<Host> hosts, Solution plan) {
-        if (!isAllowed(round) || plan.left().isEmpty() || !unreported(round).isEmpty()) {
+        if (!isAllowed(round) || plan.left().isEmpty() || isRoomUnreported(round)) {
             return false;
         }
         if (!OperationHistory.movedAutomatically(round, REPORTED).isEmpty() || hasJustLeftAHostInService(round)) {
@@ -94,6 +94,11 @@ final class Preemptions {
             }
         }
         return false;
+    }
+
+    /** Returns whether a host has more room than it reports, because a VM has just been shut down for another. */
+    static boolean isRoomUnreported(Round round) {
+        return !unreported(round).isEmpty();
     }
 
     /** Returns whether VMs could be shut down for a demand. */
