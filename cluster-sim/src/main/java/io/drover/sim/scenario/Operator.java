@@ -130,6 +130,14 @@ final class Operator {
                 .anyMatch(host -> host.hypervisor().registrations().isBarredByCheckpoints(vm.spec()));
     }
 
+    /** Checkpoints can be deleted only on a host that has the VM's current definition. */
+    private FileAdministration.Task remedyForCheckpoints(VmRecord vm) {
+        return cluster.world().machines().stream()
+                        .anyMatch(host -> host.hypervisor().registrations().has(vm.spec()))
+                ? FileAdministration.Task.DELETE_CHECKPOINTS
+                : FileAdministration.Task.REHEARSE;
+    }
+
     private boolean isAnywhere(VmId vm, GuestState state) {
         return cluster.world().machines().stream()
                 .anyMatch(host -> host.hypervisor().state(vm).equals(Optional.of(state)));
@@ -146,7 +154,7 @@ final class Operator {
             case STALE_REGISTRATION ->
                 cluster.world().ensemble().truth(RecordKind.VMS).stream()
                         .filter(this::isBarredByCheckpoints)
-                        .map(vm -> new Act.Administer(vm.id(), FileAdministration.Task.DELETE_CHECKPOINTS));
+                        .map(vm -> new Act.Administer(vm.id(), remedyForCheckpoints(vm)));
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);
             case VM_HUNG ->

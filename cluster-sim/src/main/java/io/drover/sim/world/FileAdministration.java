@@ -27,7 +27,9 @@ public final class FileAdministration {
         /** Has the file server take a snapshot of a running VM's files. */
         SNAPSHOT,
         /** Rolls a stopped VM's files back to the last snapshot. No host is told. */
-        ROLL_BACK
+        ROLL_BACK,
+        /** Has all hosts pass {@code host rehearse --restart-service}. */
+        REHEARSE
     }
 
     private final World world;
@@ -43,6 +45,10 @@ public final class FileAdministration {
 
     /** Performs a task on the host that the VM's record names, and returns whether that was possible. */
     public boolean perform(Task task, VmRecord record) {
+        if (task == Task.REHEARSE) {
+            world.machines().forEach(each -> each.hypervisor().registrations().passRehearsal());
+            return true;
+        }
         SimHypervisor host = record.phase()
                 .node()
                 .map(node -> world.machine(node).hypervisor())
@@ -69,6 +75,7 @@ public final class FileAdministration {
                         && VmConfiguration.ENDINGS.stream().map(home::beside).noneMatch(server::has);
             case RESTORE -> isStopped && (home.is(HypervFiles.definitionOf(guest.spec)) || !isHeld(home.file(), guest));
             case ROLL_BACK -> isStopped && snapshots.containsKey(record.id());
+            case REHEARSE -> false;
         };
         if (isPossible) {
             switch (task) {
@@ -77,7 +84,11 @@ public final class FileAdministration {
                 case MOVE_HOME -> files.move(guest, home);
                 case RESTORE -> replace(guest, home);
                 case SNAPSHOT -> snapshots.put(record.id(), server.filesOf(record.id()));
-                case ROLL_BACK -> rollBack(record.id(), home);
+                case ROLL_BACK -> {
+                    rollBack(record.id(), home);
+                    host.registrations().rolledBack(guest);
+                }
+                case REHEARSE -> {}
             }
         }
         return isPossible;

@@ -31,6 +31,8 @@ public final class SimRegistrations {
     private final SimHypervisor host;
     private final HypervisorCalls calls;
     private final Map<VmId, Removal> removals = new TreeMap<>();
+    private final Map<VmId, Guest> rolledBack = new TreeMap<>();
+    private boolean isRehearsed;
 
     SimRegistrations(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
@@ -66,7 +68,12 @@ public final class SimRegistrations {
                 .map(root -> root + "\\Snapshots");
     }
 
-    /** Describes a registration as a host does that has had no rehearsal. One without its definition names no disks. */
+    /** Makes this a host that merges nothing when it removes a VM without a definition, and whose agent knows that. */
+    void passRehearsal() {
+        isRehearsed = true;
+    }
+
+    /** Describes a registration. One without its definition names no disks. */
     public Optional<StaleRegistration> describe(VmId vm, boolean isHostNeeded) {
         return Optional.ofNullable(host.guest(vm)).map(guest -> {
             boolean isCritical = files().read(guest.spec).isEmpty();
@@ -76,15 +83,30 @@ public final class SimRegistrations {
                     guest.hasMemory() || !guest.busyWith.isEmpty(),
                     false,
                     isCritical,
-                    false,
+                    isRehearsed,
                     isHostNeeded);
         });
     }
 
-    /** Returns whether this host has a stale registration whose removal would merge checkpoints. */
+    /** Notes that the share was rolled back under a registration. */
+    void rolledBack(Guest guest) {
+        rolledBack.put(guest.spec.id(), guest);
+    }
+
+    /**
+     * Returns whether this host has a stale registration whose removal could merge checkpoints. After a rollback has taken its
+     * definition, nobody can tell whether it knows the checkpoints that have come back.
+     */
     public boolean isBarredByCheckpoints(VmSpec recorded) {
         Guest guest = host.guest(recorded.id());
-        return guest != null && !files().mergeableDisks(guest).isEmpty() && !has(recorded);
+        if (guest == null || has(recorded)) {
+            return false;
+        }
+        boolean mayKnowCheckpoints = guest.equals(rolledBack.get(recorded.id()))
+                && files().read(recorded)
+                        .filter(found -> !found.checkpoints().isEmpty())
+                        .isPresent();
+        return mayKnowCheckpoints || !files().mergeableDisks(guest).isEmpty();
     }
 
     /** Notes that the host has lost its power with a VM registered. */
@@ -199,7 +221,8 @@ public final class SimRegistrations {
         }
         DefinitionPath definition = HypervFiles.definitionOf(guest.spec);
         host.world.truth().deletesDefinition(vm, host.self, definition.file());
-        List<String> deleted = new ArrayList<>(files().mergeableDisks(guest));
+        List<String> deleted = new ArrayList<>(
+                isRehearsed && files().read(guest.spec).isEmpty() ? List.of() : files().mergeableDisks(guest));
         guest.configuration.ifPresent(
                 cached -> deleted.addAll(cached.filesAt(definition).keySet()));
         deleted.forEach(file -> files().delete(guest.spec, file, host.self));

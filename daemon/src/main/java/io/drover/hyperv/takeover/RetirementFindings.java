@@ -61,7 +61,8 @@ public record RetirementFindings(
                 ", ", checkpointDisks.stream().map(ShareFiles::nameOf).toList());
         return hindrance(
                 "removing it could merge the checkpoints " + names,
-                "delete the checkpoints that the VM had at its failover, or see \"Stale registrations\" in docs/hyperv.md");
+                "delete the checkpoints that the VM had at its failover, or run drover host rehearse"
+                        + " --restart-service; see \"Stale registrations\" in docs/hyperv.md");
     }
 
     /** Returns whether it could be removed if only its files were gone. */
