@@ -37,12 +37,12 @@ import ru.serce.jnrfuse.struct.Statvfs;
 
 /**
  * A FUSE file system that sends a host's file operations over its SMB connection, so that no cifs kernel module is
- * needed. It caches neither data nor attributes. Thread-safe.
+ * needed. It caches no data, and attributes for one second, as that module does. Thread-safe.
  */
 final class ShareMount extends FuseStubFS {
     /** Caching names saves a lookup for each folder of a path. A stale name is harmless: the operation itself then fails. */
     private static final String OPTIONS =
-            "fsname=drover-samba,direct_io,big_writes,hard_remove,attr_timeout=0,entry_timeout=60";
+            "fsname=drover-samba,direct_io,big_writes,hard_remove,attr_timeout=1,entry_timeout=60";
 
     private static final int BLOCK_BYTES = 4096;
     private static final int SECTOR_BYTES = 512;
