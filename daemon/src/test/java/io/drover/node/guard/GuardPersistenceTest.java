@@ -132,6 +132,7 @@ class GuardPersistenceTest {
         leaseEndsIn(Duration.ofSeconds(5));
         loop.pass(Duration.ofSeconds(1));
         guest.answer = new CompletableFuture<>();
+        guest.holdFailures = Integer.MAX_VALUE;
 
         loop.pass(Duration.ofSeconds(5));
 
