@@ -27,9 +27,16 @@ final class ProcessFreezer {
     /**
      * Returns once no thread can execute QEMU's or the guest's code.
      *
-     * @throws HypervisorException if the kernel does not confirm that within a second
+     * @throws HypervisorException if the kernel does not confirm that within a second, or somebody else has stopped
+     *     the process and will let it continue
      */
     static void freeze(ProcessHandle process) {
+        if (field(folder(process), "State:").startsWith("T") && !isFrozen(process)) {
+            throw new HypervisorException(
+                    HypervisorException.Kind.UNREACHABLE,
+                    "QEMU process " + process.pid() + " was stopped by another program",
+                    "let it continue, or turn its VM off");
+        }
         long end = System.nanoTime() + TIMEOUT.toNanos();
         while (!isFrozen(process)) {
             List<Path> threads = threads(process);
