@@ -67,6 +67,21 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
         return result.get(0);
     }
 
+    /** Polls a call until its copy has ended. There is no time limit, because a copy without progress fails by itself. */
+    <T> T whileCopying(Supplier<T> call) {
+        while (true) {
+            try {
+                return call.get();
+            } catch (HypervisorException e) {
+                if (e.kind() != HypervisorException.Kind.COPYING) {
+                    throw e;
+                }
+            }
+            LockSupport.parkNanos(REST.toNanos());
+            check();
+        }
+    }
+
     void repeating(Predicate<HypervisorException> mayPass, Runnable call) {
         boolean unused = retrying(mayPass, () -> {
             call.run();

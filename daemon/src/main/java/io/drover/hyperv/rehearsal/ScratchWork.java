@@ -202,7 +202,8 @@ final class ScratchWork implements AutoCloseable {
 
     private Scratch copy(Scratch vm) {
         long generation = vm.definition(note.folder()).number() + 1L;
-        Takeover.Result result = management.takeOver(new Takeover(vm.spec(note.folder()), generation, false));
+        Takeover.Result result = patience.whileCopying(
+                () -> management.takeOver(new Takeover(vm.spec(note.folder()), generation, false)));
         if (!result.whyInPlace().isEmpty()) {
             throw RehearsalFailure.hindered("its definition cannot be copied: " + result.whyInPlace());
         }
@@ -217,8 +218,19 @@ final class ScratchWork implements AutoCloseable {
         return failure.kind() == HypervisorException.Kind.STORAGE_LOCKED;
     }
 
-    private static boolean isTemporary(HypervisorException failure) {
-        return isLocked(failure) || failure.kind() == HypervisorException.Kind.COPYING;
+    /** As in a failover, a start that finds a file still to be copied leaves that to another takeover. */
+    private void start(Scratch vm) {
+        VmSpec spec = vm.spec(note.folder());
+        long generation = vm.definition(note.folder()).generation().orElseThrow();
+        try {
+            adapter.start(spec);
+        } catch (HypervisorException e) {
+            if (e.kind() != HypervisorException.Kind.COPYING) {
+                throw e;
+            }
+            var unused = patience.whileCopying(() -> management.takeOver(new Takeover(spec, generation, false)));
+            adapter.start(spec);
+        }
     }
 
     private void takeOverTooEarly(Scratch vm) {
@@ -235,9 +247,9 @@ final class ScratchWork implements AutoCloseable {
 
     private Scratch takeOver(Scratch before) {
         try {
-            Scratch vm = patience.retrying(ScratchWork::isTemporary, () -> copy(before));
+            Scratch vm = patience.retrying(ScratchWork::isLocked, () -> copy(before));
             VmSpec spec = vm.spec(note.folder());
-            patience.repeating(ScratchWork::isTemporary, () -> adapter.start(spec));
+            patience.repeating(ScratchWork::isLocked, () -> start(vm));
             String found = new Definitions(calls).now(vm.guid()).orElse("an unknown place");
             if (!found.equalsIgnoreCase(spec.definition())) {
                 throw RehearsalFailure.wrong(
