@@ -116,7 +116,7 @@ class TakeoverCrashesTest {
         onAll(vm -> crashing(vm, "HV1", Agent::bringUp));
         dies("HV1");
         site.hosts.powerOn("HV2");
-        persist("HV2", Agent::retire);
+        persist("HV2", agent -> agent.retire(true));
         persist("HV2", Agent::bringUp);
         site.hosts.powerOn("HV1");
         persist("HV1", Agent::retire);
