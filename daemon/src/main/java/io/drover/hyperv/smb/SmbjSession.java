@@ -18,8 +18,8 @@ import com.rapid7.client.dcerpc.transport.RPCTransport;
 import com.rapid7.client.dcerpc.transport.SMBTransportFactories;
 import com.sun.jna.platform.win32.WinError;
 import io.drover.config.HypervisorConfig;
+import io.drover.platform.files.SecretText;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -64,7 +64,7 @@ final class SmbjSession implements SrvsvcSession {
         int separator = server.user().indexOf('\\');
         AuthenticationContext account = new AuthenticationContext(
                 server.user().substring(separator + 1),
-                Files.readString(server.passwordFile()).strip().toCharArray(),
+                SecretText.read(server.passwordFile()).toCharArray(),
                 server.user().substring(0, Math.max(separator, 0)));
         SmbConfig config = SmbConfig.builder()
                 .withSigningRequired(true)
