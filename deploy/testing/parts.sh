@@ -26,7 +26,7 @@ rotating_parts() {
     mapfile -t clusters < <(cluster_tests)
     # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba run in "samba".
     grep -LE "$alone|$samba" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
-    grep -lE "$alone" "${clusters[@]}" | class_names
+    grep -lE "$alone" "${clusters[@]}" | xargs grep -LE "$samba" | class_names
 }
 
 # Prints after how many minutes on two slow cores a part is taken to hang. Split a rotating part that needs more
