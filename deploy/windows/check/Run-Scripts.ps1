@@ -449,6 +449,7 @@ Test-Case 'the service starts although the domain cannot be asked about delegati
 }
 
 Test-Case 'the uninstaller removes service and rules, and data only with -RemoveData' {
+    $machine.Answer = 'n'
     Install @{ Start = $true }
     Read-Change
     Assert-Like (Uninstall) 'Data and logs were left in *'
