@@ -66,7 +66,7 @@ class WindowsNodeTest {
 
         @Override
         public CompletionStage<Takeover.Result> locate(VmSpec vm) {
-            throw new UnsupportedOperationException();
+            throw new AssertionError();
         }
 
         @Override
