@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.model.EventKind;
@@ -34,6 +35,9 @@ public final class PowerCycles {
     /** After this long, somebody may be working on the host. */
     private static final Duration GIVE_UP = Duration.ofMinutes(15);
 
+    /** How long a power-off waits for the device's first answer. The failover waits too, so this is short. */
+    private static final Duration FIRST_ANSWER = Duration.ofSeconds(3);
+
     private PowerCycles() {}
 
     /** Stores the next stage of each node's power cycle. */
@@ -41,12 +45,14 @@ public final class PowerCycles {
         ClusterView view = round.view();
         for (NodeView node : view.nodes().values()) {
             if (isUnrecorded(node, view)) {
-                boolean wasOn = isOn(node, view)
+                boolean wasOn = saysSinceSilence(PowerState.ON, node, view)
                         || node.record()
                                 .powerCycle()
                                 .filter(cycle -> cycle.stage() == Stage.WAS_ON)
                                 .isPresent();
-                store(round, node, view.now(), wasOn ? Stage.WAS_ON : Stage.DECIDED);
+                if (wasOn || !awaitsFirstAnswer(node, view)) {
+                    store(round, node, view.now(), wasOn ? Stage.WAS_ON : Stage.DECIDED);
+                }
             } else {
                 node.record().powerCycle().ifPresent(cycle -> advance(round, node, cycle));
             }
@@ -61,7 +67,7 @@ public final class PowerCycles {
         } else if (cycle.stage() == Stage.DECIDED) {
             if (hasLasted(OFF_WITHIN, cycle, view) || PowerReadings.says(PowerState.OFF, node, view)) {
                 round.put(record.withPowerCycle(Optional.empty()));
-            } else if (isOn(node, view)) {
+            } else if (saysSinceSilence(PowerState.ON, node, view)) {
                 store(round, node, cycle.since(), Stage.WAS_ON);
             }
         } else if (hasLasted(GIVE_UP, cycle, view)) {
@@ -83,10 +89,18 @@ public final class PowerCycles {
     }
 
     /** A report from before the host fell silent does not count: somebody may have turned it off since. */
-    private static boolean isOn(NodeView node, ClusterView view) {
+    private static boolean saysSinceSilence(PowerState state, NodeView node, ClusterView view) {
         // A new coordinator asks at the very instant from which it counts the silence.
         Instant beforeSilence = SignsOfLife.lastOrKnown(node, view).minusNanos(1);
-        return PowerReadings.saysAfter(PowerState.ON, beforeSilence, node, view);
+        return PowerReadings.saysAfter(state, beforeSilence, node, view);
+    }
+
+    /** An answer that arrives after the power-off may never be stored, because the host may take the quorum with it. */
+    private static boolean awaitsFirstAnswer(NodeView node, ClusterView view) {
+        FencingEvidence evidence = view.takeovers().get(node.id());
+        return evidence != null
+                && view.now().isBefore(evidence.since().plus(FIRST_ANSWER))
+                && !saysSinceSilence(PowerState.UNKNOWN, node, view);
     }
 
     /** Returns whether a power-off is due that has to be stored first. One that is repeated for long is stored again. */

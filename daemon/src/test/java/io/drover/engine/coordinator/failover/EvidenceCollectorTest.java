@@ -176,6 +176,31 @@ class EvidenceCollectorTest {
         }
     }
 
+    @Test
+    void powerOffWaitsBrieflyUntilItIsKnownWhetherTheHostHasPower() {
+        seen(0, FencingState.CLEAR, 2, VOTERS);
+        assertThat(firstStageStored(fencing(60))).isEmpty();
+        assertThat(firstStageStored(fencing(62))).isEmpty();
+        assertThat(firstStageStored(fencing(63))).contains(PowerCycle.Stage.DECIDED);
+    }
+
+    @Test
+    void powerOffDoesNotWaitOnceTheDeviceHasAnswered() {
+        seen(0, FencingState.CLEAR, 2, VOTERS);
+        fencing(60);
+        takeovers.power(DEAD, second(60), second(60.5), PowerState.ON);
+        assertThat(firstStageStored(fencing(61))).contains(PowerCycle.Stage.WAS_ON);
+    }
+
+    private static Optional<PowerCycle.Stage> firstStageStored(ClusterView view) {
+        TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
+        NodeRecord undecided = nodes.get(DEAD).record().withPowerCycle(Optional.empty());
+        nodes.put(DEAD, new NodeView(undecided, Optional.empty(), Optional.empty()));
+        Round round = new Round(view.with().nodes(nodes).build());
+        PowerCycles.advance(round);
+        return round.node(DEAD).orElseThrow().powerCycle().map(PowerCycle::stage);
+    }
+
     private static FencingState fencingAfterARound(ClusterView view) {
         Round draft = new Round(view);
         Fencing.advance(draft);
