@@ -56,6 +56,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.Shares;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -433,11 +434,11 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
 
     @Override
     public void start(VmSpec vm) {
-        start(vm, () -> {});
+        start(vm, Saver.UNKNOWN, () -> {});
     }
 
     @Override
-    public void start(VmSpec vm, Runnable checkPermit) {
+    public void start(VmSpec vm, Saver saver, Runnable checkPermit) {
         refuseIfBeingRemoved(vm);
         Supplier<Long> free = ReadAhead.of(capacity::memoryFree);
         Supplier<Boolean> isPlanned = () -> registration.hasPlanned(vm.id(), vm.hypervisorId());
@@ -464,7 +465,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         checkMemory(vm, free.get());
         now.ifPresent(found -> takeovers.refuseSuperseded(vm.id(), found.guid()));
         if (now.isEmpty()) {
-            expected.orElseImport(vm.id(), isPlanned::get, () -> takeovers.register(vm, wasPlanned::get));
+            expected.orElseImport(vm.id(), isPlanned::get, () -> takeovers.register(vm, saver, wasPlanned::get));
         }
         startRegistered(vm, now, checkPermit);
     }

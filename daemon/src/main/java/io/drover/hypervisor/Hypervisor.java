@@ -7,6 +7,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.nio.file.Files;
@@ -57,9 +58,10 @@ public interface Hypervisor extends AutoCloseable {
     /**
      * Starts a guest. A hypervisor that needs long to prepare it checks once more, just before it runs.
      *
+     * @param saver who made the saved state that the VM's files may contain
      * @param checkPermit throws if the guest may no longer run here
      */
-    default void start(VmSpec vm, Runnable checkPermit) {
+    default void start(VmSpec vm, Saver saver, Runnable checkPermit) {
         start(vm);
     }
 

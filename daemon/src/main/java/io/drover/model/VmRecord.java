@@ -47,7 +47,7 @@ public record VmRecord(
         int surplus = Math.max(0, failures.size() - FAILURES_KEPT);
         failures = List.copyOf(failures.subList(surplus, failures.size()));
         if (outsideAct.isPresent() && outsideAct.get().kind() == OutsideAct.Kind.SAVED) {
-            savedState = SavedState.UNKNOWN;
+            savedState = SavedState.BY_PERSON;
         }
     }
 

@@ -11,6 +11,7 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -129,7 +130,7 @@ public class EmptyHost implements Guests, GuestMoves {
     public void learn(VmSpec vm) {}
 
     @Override
-    public CompletionStage<Void> start(VmSpec vm, Permit permit) {
+    public CompletionStage<Void> start(VmSpec vm, Saver saver, Permit permit) {
         started.add(vm.id());
         return CompletableFuture.completedStage(null);
     }

@@ -15,6 +15,7 @@ import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.StorageFacts;
 import io.drover.model.StoragePlan;
 import io.drover.model.Survey;
@@ -143,7 +144,7 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<Void> start(VmSpec vm, Permit permit) {
+    public CompletionStage<Void> start(VmSpec vm, Saver saver, Permit permit) {
         CompletableFuture<Void> denied = new CompletableFuture<>();
         TimedCall start = (at, done) -> {
             long begun = cluster.world().kernel().now();

@@ -16,6 +16,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestState;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.Takeover;
 import io.drover.model.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -147,11 +148,7 @@ class TakeoverCallsTest {
         await().until(() -> site.ticks() > 0);
         site.one.control(TwoHosts.VM, GuestControl.SAVE);
         VmSpec vm = copied();
-        Runnable refuse =
-                () -> site.hosts.host("HV2").nextFailures().fail(NextFailures.Work.VALIDATE, "40004", 0xC0370027L);
-        HookedSession hooked = site.session("HV2");
-        hooked.around("RealizePlannedSystem", refuse, () -> {});
-        hooked.around("ValidatePlannedSystem", refuse, () -> {});
+        HookedSession hooked = refusingSavedStates();
 
         try (HypervHypervisor refusing = adapter(hooked)) {
             refusing.start(vm);
@@ -160,6 +157,33 @@ class TakeoverCallsTest {
         assertThat(hooked.calls("RealizePlannedSystem")).isEqualTo(2);
         assertThat(state(host)).contains(GuestState.RUNNING);
         await().until(() -> site.hosts.truth().restarts(GUID) == 1);
+    }
+
+    @Test
+    void savedStateOfAPersonIsKeptForAHostThatCanRestoreIt() {
+        await().until(() -> site.ticks() > 0);
+        site.one.control(TwoHosts.VM, GuestControl.SAVE);
+        VmSpec vm = copied();
+
+        try (HypervHypervisor refusing = adapter(refusingSavedStates())) {
+            assertThatExceptionOfType(HypervisorException.class)
+                    .isThrownBy(() -> refusing.start(vm, Saver.PERSON, () -> {}))
+                    .satisfies(e -> assertThat(e.remedy()).contains("drover vm stop " + vm.id() + " --off"));
+        }
+        long saved = site.ticks();
+        host.start(vm);
+
+        await().until(() -> site.ticks() > saved);
+        assertThat(site.hosts.truth().restarts(GUID)).isZero();
+    }
+
+    private HookedSession refusingSavedStates() {
+        Runnable refuse =
+                () -> site.hosts.host("HV2").nextFailures().fail(NextFailures.Work.VALIDATE, "40004", 0xC0370027L);
+        HookedSession hooked = site.session("HV2");
+        hooked.around("RealizePlannedSystem", refuse, () -> {});
+        hooked.around("ValidatePlannedSystem", refuse, () -> {});
+        return hooked;
     }
 
     @Test

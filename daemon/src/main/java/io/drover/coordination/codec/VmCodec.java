@@ -10,6 +10,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.SavedState;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.StopRequest;
 import io.drover.model.VmFailure;
 import io.drover.model.VmId;
@@ -60,6 +61,7 @@ public final class VmCodec {
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.getSavedStateBuilder()
                     .setByDrover(vm.savedState().isByDrover())
+                    .setByPerson(vm.savedState().saver() == Saver.PERSON)
                     .addAllRefusedBy(vm.savedState().refusedBy().stream()
                             .map(NodeId::value)
                             .toList());
@@ -93,8 +95,9 @@ public final class VmCodec {
     }
 
     private static SavedState fromProto(io.drover.proto.v1.SavedState message) {
+        Saver other = message.getByPerson() ? Saver.PERSON : Saver.UNKNOWN;
         return new SavedState(
-                message.getByDrover(),
+                message.getByDrover() ? Saver.DROVER : other,
                 message.getRefusedByList().stream().map(NodeId::new).toList());
     }
 

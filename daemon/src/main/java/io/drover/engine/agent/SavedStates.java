@@ -48,7 +48,7 @@ final class SavedStates {
     /** Records that this host cannot restore the saved state. No restart limit counts that. */
     Duty.Store refused(TrackedVm vm, VmRecord record, String why) {
         SavedState known = vm.suspension.isSavedForLease()
-                ? new SavedState(true, record.savedState().refusedBy())
+                ? new SavedState(SavedState.Saver.DROVER, record.savedState().refusedBy())
                 : record.savedState();
         VmRecord noted = record.withSavedState(known.withRefusal(core.self));
         boolean mayLeave = core.hasRegistrations && record.spec().failsOver() && Duties.isToRun(record) && isArmed();

@@ -16,6 +16,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.DefinitionPath;
 import io.drover.model.DiskSpec;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.Shares;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -92,7 +93,7 @@ public final class Registration {
      * @param latest returns the definition that has replaced the one at a path, or else that path
      * @throws HypervisorException with {@link Kind#STORAGE_LOCKED} if another host has its files open
      */
-    public void register(VmSpec vm, UnaryOperator<String> latest) {
+    public void register(VmSpec vm, Saver saver, UnaryOperator<String> latest) {
         if (vm.hypervisorId().isEmpty()) {
             throw new HypervisorException(
                     Kind.NO_SUCH_GUEST,
@@ -106,7 +107,7 @@ public final class Registration {
         String place = importAnd(vm, places(vm, folders), latest, found -> {
             keepInPlace(vm, found);
             mendingNetwork(vm).run();
-            repairFiles(vm);
+            repairFiles(vm, saver);
         });
         realiseOrClean(vm, () -> false);
         checkPlace(vm, place);
@@ -121,7 +122,11 @@ public final class Registration {
      * @param fetchCheckpoints copies the VM's checkpoints from another folder, and says whether there were any
      */
     public void registerCopy(
-            VmSpec vm, DefinitionPath copy, BooleanSupplier isPlanned, Predicate<String> fetchCheckpoints) {
+            VmSpec vm,
+            Saver saver,
+            DefinitionPath copy,
+            BooleanSupplier isPlanned,
+            Predicate<String> fetchCheckpoints) {
         if (isPlanned.getAsBoolean()) {
             destroyPlanned(vm.id(), vm.hypervisorId());
         }
@@ -138,10 +143,10 @@ public final class Registration {
             place(vm, MoveSettings.allIn(vm.hypervisorId(), copy.folder()));
             mendNetwork.run();
             if (mayLackFiles.get()) {
-                repairFiles(vm);
+                repairFiles(vm, saver);
             }
         });
-        realiseOrClean(vm, () -> repairFiles(vm));
+        realiseOrClean(vm, () -> repairFiles(vm, saver));
         LOG.info("vm {}: registered from {}", vm.id(), copy.folder());
     }
 
@@ -308,20 +313,20 @@ public final class Registration {
     }
 
     /**
-     * Validates a planned VM, and gives up DVD images that are missing and memory that cannot be restored. A VM should
-     * not stay down for those. Returns whether it has changed anything.
+     * Validates a planned VM, ejects missing DVD images, and discards an unusable saved state unless a person made it.
+     * Returns whether it has changed anything.
      */
     @CanIgnoreReturnValue
-    private boolean repairFiles(VmSpec vm) {
+    private boolean repairFiles(VmSpec vm, Saver saver) {
         int repairs = 0;
-        while (repairs < REPAIRS_MAX && repairOne(vm)) {
+        while (repairs < REPAIRS_MAX && repairOne(vm, saver)) {
             repairs++;
         }
         return repairs > 0;
     }
 
     /** One problem can hide another, so each repair is followed by a new validation. */
-    private boolean repairOne(VmSpec vm) {
+    private boolean repairOne(VmSpec vm, Saver saver) {
         List<String> missing;
         try {
             missing = check(vm).stream()
@@ -331,6 +336,14 @@ public final class Registration {
         } catch (HypervisorException e) {
             // A VM without a recorded definition has never run in the cluster, so this is no failover.
             if (e.kind() == Kind.SAVED_STATE_UNUSABLE && !vm.definition().isEmpty()) {
+                if (saver == Saver.PERSON) {
+                    throw new HypervisorException(
+                            e.kind(),
+                            String.valueOf(e.getMessage()),
+                            "to discard the saved state, run 'drover vm stop "
+                                    + vm.id().argument() + " --off', and start the VM again",
+                            e);
+                }
                 files.discardMemory(vm);
             } else if (!images.ejectAfter(vm.id(), vm.hypervisorId(), e)) {
                 throw e;

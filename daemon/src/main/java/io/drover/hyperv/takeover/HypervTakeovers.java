@@ -14,6 +14,7 @@ import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.DefinitionPath;
 import io.drover.model.Grounds;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.Takeover;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
@@ -81,10 +82,10 @@ public final class HypervTakeovers {
      *
      * @param isPlanned whether an earlier try has left a planned VM of the copy
      */
-    public void register(VmSpec vm, BooleanSupplier isPlanned) {
+    public void register(VmSpec vm, Saver saver, BooleanSupplier isPlanned) {
         Optional<DefinitionPath> copy = DefinitionPath.of(vm.definition()).filter(DefinitionPath::isCopy);
         if (copy.isEmpty()) {
-            registration.register(vm, place -> files.latest(vm.id(), place));
+            registration.register(vm, saver, place -> files.latest(vm.id(), place));
             return;
         }
         files.prepareImport(vm, CopyMonitor.FORBID);
@@ -93,7 +94,7 @@ public final class HypervTakeovers {
                 .registering(
                         guidOf(vm),
                         copy.get().file(),
-                        () -> registration.registerCopy(vm, copy.get(), isPlanned, fetch));
+                        () -> registration.registerCopy(vm, saver, copy.get(), isPlanned, fetch));
     }
 
     /** See {@link FailoverFiles#refuseSuperseded}. */

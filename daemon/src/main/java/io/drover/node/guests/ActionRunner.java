@@ -246,7 +246,11 @@ final class ActionRunner {
         GuestCall call = decision.call();
         Permit permit = call.precondition().needsLease() ? permits.issue() : Permit.NOT_NEEDED;
         return switch (call.kind()) {
-            case START -> guests.start(decision.spec(), permit);
+            case START ->
+                guests.start(
+                        decision.spec(),
+                        decision.record().orElseThrow().savedState().saver(),
+                        permit);
             case RESTORE -> guests.control(vm, GuestControl.RESTORE, permit);
             case RESUME, TRY_DISKS, RECOVERY_RESUME -> guests.control(vm, GuestControl.RESUME, permit);
             case PAUSE_FOR_LEASE -> guests.control(vm, GuestControl.PAUSE, permit);

@@ -7,6 +7,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.node.guard.Stopwatch;
@@ -118,8 +119,8 @@ public final class TimedGuests implements Guests {
     }
 
     @Override
-    public CompletionStage<Void> start(VmSpec vm, Permit permit) {
-        return guests.start(vm, permit);
+    public CompletionStage<Void> start(VmSpec vm, Saver saver, Permit permit) {
+        return guests.start(vm, saver, permit);
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.drover.model.DiskSpec;
 import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import java.time.Duration;
@@ -64,8 +65,10 @@ public interface Guests {
     /**
      * Starts a guest from its disks. If they are locked, this also asks for them where the guard of their holder can read
      * it, so only the VM's owner may call this.
+     *
+     * @param saver who made the saved state that the VM's files may contain
      */
-    CompletionStage<Void> start(VmSpec vm, Permit permit);
+    CompletionStage<Void> start(VmSpec vm, Saver saver, Permit permit);
 
     /** Changes a guest's run state. A pause never queues behind other calls. */
     CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit);

@@ -18,6 +18,7 @@ import io.drover.model.GuestControl;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.SavedState.Saver;
 import io.drover.model.StorageFacts;
 import io.drover.model.StoragePlan;
 import io.drover.model.Survey;
@@ -146,10 +147,10 @@ public final class HostGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<Void> start(VmSpec vm, Permit permit) {
+    public CompletionStage<Void> start(VmSpec vm, Saver saver, Permit permit) {
         return workers.call(() -> disks.wanting(vm, () -> {
             permit.check();
-            hypervisor.start(vm, permit::check);
+            hypervisor.start(vm, saver, permit::check);
             disks.areOpen(vm);
             return null;
         }));

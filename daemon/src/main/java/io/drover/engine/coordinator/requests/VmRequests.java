@@ -30,6 +30,7 @@ import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.Reason;
+import io.drover.model.SavedState;
 import io.drover.model.Severity;
 import io.drover.model.StopRequest;
 import io.drover.model.VmId;
@@ -272,6 +273,10 @@ final class VmRequests {
                         vm.id(), MoveKind.RESTART, vm.phase().node(), "stopping")));
         VmRecord unwanted =
                 (vm.has(OutsideAct.Kind.SHUT_DOWN) ? vm.withoutOutsideAct() : vm).withDesired(DesiredState.OFF);
+        if (request.turnOff() && vm.savedState().saver() == SavedState.Saver.PERSON) {
+            // If no host has the VM registered, the next one that imports it may discard the state.
+            unwanted = unwanted.withSavedState(SavedState.UNKNOWN);
+        }
         VmRecord next = unwanted;
         if (vm.phase() instanceof Phase.Assigned assigned) {
             // An unclaimed VM is not running, so the coordinator can take it back directly.

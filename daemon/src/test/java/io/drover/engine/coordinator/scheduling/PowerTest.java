@@ -17,13 +17,16 @@ import io.drover.model.NodeId;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
 import io.drover.model.RequestError;
+import io.drover.model.SavedState;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VmState;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +47,24 @@ class PowerTest {
         assertThat(cluster.told())
                 .contains(
                         "vm1 is started as requested on hv2 (the best of 2 hosts that fit, with 64 GiB free): maintenance");
+    }
+
+    @Test
+    void onlyATurnOffAllowsDiscardingTheSavedStateOfAPerson() {
+        ClusterModel cluster = ClusterModel.of(2);
+        NodeId lost = new NodeId("hv1");
+        for (String name : List.of("vm1", "vm2")) {
+            cluster.put(VmRecord.added(Specs.of(name, 4), DesiredState.RUNNING)
+                    .withOutsideAct(OutsideAct.Kind.SAVED, lost)
+                    .stopped(lost)
+                    .withFailed(true));
+        }
+
+        cluster.begin(Requests.stop("vm1"));
+        cluster.begin(Requests.turnOff("vm2"));
+
+        assertThat(cluster.vm("vm1").savedState()).isEqualTo(SavedState.BY_PERSON);
+        assertThat(cluster.vm("vm2").savedState()).isEqualTo(SavedState.UNKNOWN);
     }
 
     @Test
