@@ -59,12 +59,7 @@ public final class VmCodec {
                         .setByUserLimit(last.isByUserLimit())
                         .setCount(last.count()));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
-            message.getSavedStateBuilder()
-                    .setByDrover(vm.savedState().isByDrover())
-                    .setByPerson(vm.savedState().saver() == Saver.PERSON)
-                    .addAllRefusedBy(vm.savedState().refusedBy().stream()
-                            .map(NodeId::value)
-                            .toList());
+            message.setSavedState(toProto(vm.savedState()));
         }
         return message.build();
     }
@@ -92,6 +87,16 @@ public final class VmCodec {
 
     private static GiveUp fromProto(io.drover.proto.v1.GiveUp message) {
         return new GiveUp(Times.fromProto(message.getAt()), message.getByUserLimit(), message.getCount());
+    }
+
+    private static io.drover.proto.v1.SavedState.Builder toProto(SavedState state) {
+        var message = io.drover.proto.v1.SavedState.newBuilder()
+                .addAllRefusedBy(state.refusedBy().stream().map(NodeId::value).toList());
+        return switch (state.saver()) {
+            case DROVER -> message.setByDrover(true);
+            case PERSON -> message.setByPerson(true);
+            case UNKNOWN -> message;
+        };
     }
 
     private static SavedState fromProto(io.drover.proto.v1.SavedState message) {

@@ -19,6 +19,7 @@ import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.Phase;
 import io.drover.model.Purpose;
+import io.drover.model.SavedState;
 import io.drover.model.StopRequest;
 import io.drover.model.VmRecord;
 import io.drover.platform.messages.Times;
@@ -65,6 +66,7 @@ class RecordCodecTest {
                 new Sample<>(VM, Samples.bareVm(new Phase.Stopped(Optional.empty()))),
                 new Sample<>(VM, Samples.shutDownVm()),
                 new Sample<>(VM, Samples.givenUpVm()),
+                new Sample<>(VM, Samples.givenUpVm().withSavedState(SavedState.BY_PERSON)),
                 new Sample<>(NODE, NodeRecord.unseen(Samples.HV1, false)),
                 new Sample<>(RecordKey.assignmentsOf(Samples.HV1), Assignments.none(Samples.HV1)),
                 new Sample<>(RecordKey.CONFIG, ClusterSettings.UNSTORED),
@@ -256,7 +258,10 @@ class RecordCodecTest {
                         .isFalse();
                 continue;
             }
-            if (PHASES.contains(field.getName()) || OUTCOMES.contains(field.getName())) {
+            boolean hasAlternative = field.getRealContainingOneof() != null
+                    && message.hasOneof(field.getRealContainingOneof())
+                    && !message.hasField(field);
+            if (hasAlternative || PHASES.contains(field.getName()) || OUTCOMES.contains(field.getName())) {
                 continue;
             }
             assertThat(message.getAllFields()).as(field.getFullName()).containsKey(field);
