@@ -334,7 +334,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 ending == Ending.SHUT_DOWN,
                 Optional.empty(),
                 migration.isUnderWay(vm) ? "" : system.busyWith(),
-                system.isReplica(),
+                system.replicationRole(),
                 management.vitals(system));
     }
 

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param isShutDown whether it is off because it was shut down from inside or on its host
  * @param devices what it runs with, if the record has to say that
  * @param busyWith what the host is doing with it that others must wait for, such as "a backup"; empty if nothing
- * @param isReplica whether it is a replica of another VM, or a test of one
+ * @param replicationRole its part in Hyper-V Replica
  * @param vitals whether it does its work
  */
 @RecordBuilder
@@ -29,7 +29,7 @@ public record GuestStatus(
         boolean isShutDown,
         Optional<GuestHardware> devices,
         String busyWith,
-        boolean isReplica,
+        ReplicationRole replicationRole,
         Vitals vitals)
         implements GuestStatusBuilder.With {
     /** Creates the status of a guest that nobody else is busy with. */
@@ -53,13 +53,18 @@ public record GuestStatus(
                 isShutDown,
                 Optional.empty(),
                 "",
-                false,
+                ReplicationRole.NONE,
                 Vitals.UNKNOWN);
     }
 
     /** Creates the status of a guest identified only by name. */
     public GuestStatus(VmId vm, GuestState state, long memory, boolean isSending, String message) {
         this(vm, state, memory, isSending, message, "", "", false);
+    }
+
+    /** See {@link ReplicationRole#isReplica}. */
+    public boolean isReplica() {
+        return replicationRole.isReplica();
     }
 
     /** Returns a copy in another state that is not being sent. */

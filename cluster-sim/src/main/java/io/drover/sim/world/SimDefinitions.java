@@ -6,6 +6,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HostAbilities;
 import io.drover.model.HostedVm;
 import io.drover.model.HostedVmBuilder;
+import io.drover.model.ReplicationRole;
 import io.drover.model.Survey;
 import io.drover.model.Tie;
 import io.drover.model.VmId;
@@ -58,7 +59,7 @@ public final class SimDefinitions {
         List<GuestStatus> all = new ArrayList<>();
         copies.forEach((vm, isReplica) -> all.add(
                 new GuestStatus(vm, GuestState.OFF, 0, false, "", identifierOf(vm), "copy on " + host.self, false)
-                        .withIsReplica(isReplica)));
+                        .withReplicationRole(isReplica ? ReplicationRole.STANDBY : ReplicationRole.NONE)));
         return all;
     }
 

@@ -6,6 +6,7 @@ import io.drover.model.GuestHardware;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
+import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.sim.kernel.Dice;
@@ -118,7 +119,7 @@ public final class SimHypervisor {
                         : Optional.of(new GuestHardware(
                                 guest.spec.machine(), guest.spec.networks(), guest.spec.disks(), Map.of())),
                 guest.busyWith,
-                false,
+                ReplicationRole.NONE,
                 guest.vitals());
     }
 

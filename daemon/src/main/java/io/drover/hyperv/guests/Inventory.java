@@ -74,9 +74,6 @@ public final class Inventory {
     private static final String WHAT = "cannot list the VMs of the host";
     private static final int MEBI = 20;
 
-    /** ReplicationMode is 0 or 1 for a VM itself. The higher ones are a replica, a test replica and an extended one. */
-    private static final int LEAST_REPLICA = 2;
-
     private final HostCalls calls;
     private final Map<String, Long> memoryByGuid = new ConcurrentHashMap<>();
 
@@ -337,7 +334,7 @@ public final class Inventory {
                 row.uint16("Heartbeat").orElse(0),
                 row.uint16("ProcessorLoad").orElse(0),
                 row.uint16("NumberOfProcessors").orElse(1),
-                row.uint16("ReplicationMode").orElse(0) >= LEAST_REPLICA));
+                ReplicationCodes.role(row, SystemState.of(enabledState, word))));
     }
 
     /** The host does not say whether a VM that it is saving or turning off was paused, so that is remembered here. */

@@ -1,6 +1,7 @@
 package io.drover.hyperv.guests;
 
 import io.drover.model.GuestState;
+import io.drover.model.ReplicationRole;
 import io.drover.model.Vitals;
 import io.drover.model.VmId;
 import java.util.List;
@@ -24,7 +25,7 @@ import java.util.OptionalLong;
  * @param heartbeat the integration services heartbeat; 0 if unknown
  * @param load processor load in percent
  * @param cpus the number of virtual processors
- * @param isReplica whether it is a replica of another VM, or a test of one
+ * @param replicationRole its part in Hyper-V Replica
  */
 public record SystemFacts(
         String guid,
@@ -40,7 +41,7 @@ public record SystemFacts(
         int heartbeat,
         int load,
         int cpus,
-        boolean isReplica) {
+        ReplicationRole replicationRole) {
     private static final int MIGRATING = 32774;
     private static final int STORAGE_LOST = 3;
     private static final int CRITICAL_IO = 32795;
@@ -92,7 +93,7 @@ public record SystemFacts(
                 heartbeat,
                 load,
                 cpus,
-                isReplica);
+                replicationRole);
     }
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */
@@ -100,6 +101,11 @@ public record SystemFacts(
         // The share is not valid without dynamic memory.
         long unused = available.orElse(0) > PERCENT ? 0 : Math.max(-PERCENT, available.orElse(0));
         return memory / PERCENT * (PERCENT - unused) + (unused == 0 ? memory % PERCENT : 0);
+    }
+
+    /** See {@link ReplicationRole#isReplica}. */
+    public boolean isReplica() {
+        return replicationRole.isReplica();
     }
 
     public GuestState state() {

@@ -17,6 +17,7 @@ import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.ProtectedGuests;
 import io.drover.model.ReadySign;
+import io.drover.model.ReplicationRole;
 import io.drover.model.StopRequest;
 import io.drover.model.Survey;
 import io.drover.model.Vitals;
@@ -150,8 +151,11 @@ final class ArbitraryEvents {
         guests.compute(vm, (id, before) -> oneIn(5) ? null : anyGuest(vm));
         lookalikes.compute(
                 vm,
-                (id, before) ->
-                        oneIn(8) ? anyGuest(vm).withHypervisorId(any("A", "B")).withIsReplica(oneIn(3)) : null);
+                (id, before) -> oneIn(8)
+                        ? anyGuest(vm)
+                                .withHypervisorId(any("A", "B"))
+                                .withReplicationRole(oneIn(3) ? ReplicationRole.STANDBY : ReplicationRole.NONE)
+                        : null);
     }
 
     private GuestStatus anyGuest(VmId vm) {

@@ -8,6 +8,7 @@ import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.OutsideAct;
+import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
@@ -104,7 +105,9 @@ class GuestNamingTest {
     @ParameterizedTest
     @CsvSource({"b.vmcx, false", "a.vmcx, true"})
     void aRestoredCopyOrAReplicaIsSeenAndIsNotTheVm(String definition, boolean isReplica) {
-        world.namesakes.add(guest("renamed", "A").withDefinition(definition).withIsReplica(isReplica));
+        world.namesakes.add(guest("renamed", "A")
+                .withDefinition(definition)
+                .withReplicationRole(isReplica ? ReplicationRole.STANDBY : ReplicationRole.NONE));
         world.change(elsewhere);
         world.started();
 
