@@ -212,6 +212,9 @@ function Get-DroverEvent {
     .PARAMETER Severity
     Only events of this severity or a worse one.
 
+    .PARAMETER Search
+    Only events with all of these words in their subject, text or user. Ignores case.
+
     .EXAMPLE
     Get-DroverEvent -Node hv1 -Severity Warning -After (Get-Date).AddHours(-8)
     #>
@@ -222,7 +225,8 @@ function Get-DroverEvent {
         [string] $VM,
         [string] $Node,
         [datetime] $After,
-        [ValidateSet('Info', 'Warning', 'Error')] [string] $Severity
+        [ValidateSet('Info', 'Warning', 'Error')] [string] $Severity,
+        [string] $Search
     )
 
     $request = @{ limit = $Newest; vm = $VM; node = $Node }
@@ -232,9 +236,12 @@ function Get-DroverEvent {
     if ($Severity) {
         $request.leastSeverity = @{ Info = 'Info'; Warning = 'Warning'; Error = 'Error' }[$Severity]
     }
+    if ($Search) {
+        $request.words = $Search
+    }
     $answer = Invoke-Query -Caller $PSCmdlet -Method 'ListEvents' -Request $request
     if ($answer.silentNodes) {
-        Write-Warning -Message "The events of these nodes are missing: $($answer.silentNodes -join ', ')"
+        Write-Warning -Message "The latest events of these nodes may be missing: $($answer.silentNodes -join ', ')"
     }
     foreach ($each in $answer.events) {
         ConvertTo-DroverObject -Message $each -Type 'Event'

@@ -115,6 +115,8 @@ $events = Get-DroverEvent -Newest 200
 Assert-Like 'events' ($events | Out-String -Width 200) '*Time*Severity*operator*'
 Assert-Like 'times' $events[0].At.Kind 'Local'
 Assert-Like 'events of a VM' (Get-DroverEvent 1 -VM vm1 -After (Get-Date).AddHours(-1)).Subject 'vm1'
+Assert-Like 'search' @(Get-DroverEvent 1 -Search 'VM1').Count '1'
+Assert-Like 'search for all words' @(Get-DroverEvent -Search 'vm1 nowhere-written').Count '0'
 Assert-Like 'future events' @(Get-DroverEvent -After (Get-Date).AddHours(1)).Count '0'
 Assert-Like 'severity' @(Get-DroverEvent -Severity warning | Where-Object Severity -eq Info).Count '0'
 'all passed'

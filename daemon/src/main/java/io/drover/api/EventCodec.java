@@ -13,10 +13,10 @@ import io.drover.model.Topic;
 import io.drover.platform.messages.Times;
 
 /** Turns events into messages. */
-final class EventCodec {
+public final class EventCodec {
     private EventCodec() {}
 
-    static io.drover.proto.v1.Event toProto(Event event) {
+    public static io.drover.proto.v1.Event toProto(Event event) {
         Reason reason = event.reason();
         return withKind(io.drover.proto.v1.Event.newBuilder(), reason)
                 .setAt(Times.toProto(event.at()))

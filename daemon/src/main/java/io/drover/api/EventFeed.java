@@ -1,6 +1,8 @@
 package io.drover.api;
 
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.EventArchive;
+import io.drover.api.history.NewestEvents;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.platform.messages.Times;
@@ -19,10 +21,8 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -32,45 +32,42 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects the cluster's events on demand. Each agent stores its own events, which keeps that load off the coordination
- * service. Thread-safe.
+ * Collects the cluster's events on demand. Each agent stores its own events and voters keep copies, so the
+ * coordination service carries none of that load. Thread-safe.
  */
 public final class EventFeed {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MOST = 10_000;
     private static final long PEER_SECONDS = 2;
 
-    private static final Comparator<Event> OLDEST_FIRST = Comparator.comparing(
-                    (Event event) -> Times.fromProto(event.getAt()))
-            .thenComparing(Event::getOrigin)
-            .thenComparing(Event::getSequence);
-
     private final NodeId self;
     private final EventJournal journal;
+    private final EventArchive archive;
     private final InstantSource clock;
     private final Duration timeout;
     private final Turns longOwn = new Turns();
     private final Turns longGathered = new Turns();
 
-    public EventFeed(NodeId self, EventJournal journal, InstantSource clock) {
-        this(self, journal, clock, PacedStream.STALL_TIMEOUT);
+    public EventFeed(NodeId self, EventJournal journal, EventArchive archive, InstantSource clock) {
+        this(self, journal, archive, clock, PacedStream.STALL_TIMEOUT);
     }
 
     /** Takes a custom timeout for watchers that stop reading. */
-    EventFeed(NodeId self, EventJournal journal, InstantSource clock, Duration timeout) {
+    EventFeed(NodeId self, EventJournal journal, EventArchive archive, InstantSource clock, Duration timeout) {
         this.self = self;
         this.journal = journal;
+        this.archive = archive;
         this.clock = clock;
         this.timeout = timeout;
     }
 
-    /** Returns the newest events that pass the filters, from all nodes that respond. */
+    /** Returns the newest events that pass the filters, from the journals and archives of all nodes that respond. */
     CompletionStage<ListEventsResponse> list(ListEventsRequest request, Map<NodeId, Channel> peers) {
         int limit = request.getLimit() == 0 ? LIMIT_DEFAULT : Math.min(LIMIT_MOST, Math.max(1, request.getLimit()));
         boolean isOwnOnly = request.getLocalOnly() || Forwarding.isForwarded();
         Supplier<CompletionStage<ListEventsResponse>> answer = isOwnOnly
                 ? () -> CompletableFuture.completedStage(ListEventsResponse.newBuilder()
-                        .addAllEvents(own(request, limit))
+                        .addAllEvents(local(request, limit).toList())
                         .build())
                 : () -> gather(request, limit, peers);
         if (limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty()) {
@@ -80,12 +77,17 @@ public final class EventFeed {
         return (isOwnOnly ? longOwn : longGathered).next(answer);
     }
 
-    private List<Event> own(ListEventsRequest request, int limit) {
+    private NewestEvents local(ListEventsRequest request, int limit) {
         EventFilter filter = new EventFilter(request);
         Instant horizon = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
-        return journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event))).stream()
-                .map(EventCodec::toProto)
-                .toList();
+        NewestEvents found = new NewestEvents(limit);
+        journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event)))
+                .forEach(event -> found.add(EventCodec.toProto(event)));
+        // Agents up to 0.4.0 do not ask for copies, and would list them as duplicates.
+        if (request.getIncludeCopies()) {
+            archive.search(request, found);
+        }
+        return found;
     }
 
     private CompletionStage<ListEventsResponse> gather(
@@ -96,10 +98,10 @@ public final class EventFeed {
                 .clearPageToken()
                 .setLimit(limit)
                 .setLocalOnly(true)
+                .setIncludeCopies(true)
                 .build();
         // Merge each response on arrival, so that only the newest events stay in memory at any cluster size.
-        PriorityQueue<Event> newest = new PriorityQueue<>(OLDEST_FIRST);
-        newest.addAll(own(request, limit));
+        NewestEvents newest = local(question, limit);
         Set<String> silent = new ConcurrentSkipListSet<>();
         List<CompletableFuture<Void>> merged = new ArrayList<>();
         peers.forEach((node, peer) -> merged.add(ask(peer, question)
@@ -108,22 +110,17 @@ public final class EventFeed {
                         silent.add(node.value());
                         return;
                     }
-                    synchronized (newest) {
-                        // An older agent ignores the filters.
-                        theirs.getEventsList().stream()
-                                .filter(filter)
-                                .map(EventCodec::typed)
-                                .forEach(newest::add);
-                        while (newest.size() > limit) {
-                            newest.remove();
-                        }
-                    }
+                    // An older agent ignores the filters.
+                    theirs.getEventsList().stream()
+                            .filter(filter)
+                            .map(EventCodec::typed)
+                            .forEach(newest::add);
                 })
                 .toCompletableFuture()));
         return CompletableFuture.allOf(merged.toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> ListEventsResponse.newBuilder()
                         .addAllSilentNodes(silent)
-                        .addAllEvents(newest.stream().sorted(OLDEST_FIRST).toList())
+                        .addAllEvents(newest.toList())
                         .build());
     }
 

@@ -7,11 +7,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** Builds memory-heavy responses one at a time, skipping cancelled calls. Thread-safe. */
-final class Turns {
+public final class Turns {
     private CompletableFuture<Void> last = CompletableFuture.completedFuture(null);
 
     /** Starts answering the current call on another thread once the previous answer has finished. */
-    <T> CompletionStage<T> next(Supplier<CompletionStage<T>> answer) {
+    public <T> CompletionStage<T> next(Supplier<CompletionStage<T>> answer) {
         Context call = Context.current();
         CompletableFuture<Void> mine = new CompletableFuture<>();
         CompletableFuture<Void> before;

@@ -17,6 +17,12 @@ final class EventOptions {
     @Option(names = "--node", paramLabel = "NODE", description = "Only events that concern this node.")
     private String node = "";
 
+    @Option(
+            names = "--search",
+            paramLabel = "WORDS",
+            description = "Only events with all of these words in their subject, text or user. Ignores case.")
+    private String search = "";
+
     @Mixin
     private final PeriodOptions period = new PeriodOptions();
 
@@ -33,8 +39,11 @@ final class EventOptions {
      * @throws CommandException if an option is malformed, or the period is empty
      */
     ListEventsRequest.Builder request(ZonedDateTime now) {
-        ListEventsRequest.Builder request =
-                ListEventsRequest.newBuilder().setVm(vm).setNode(node).setLeastSeverity(severity());
+        ListEventsRequest.Builder request = ListEventsRequest.newBuilder()
+                .setVm(vm)
+                .setNode(node)
+                .setWords(search)
+                .setLeastSeverity(severity());
         period.read(now, request::setSince, request::setUntil);
         return request;
     }

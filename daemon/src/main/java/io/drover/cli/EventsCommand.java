@@ -14,9 +14,7 @@ import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.WatchEventsRequest;
 import io.drover.proto.v1.WatchEventsResponse;
 import java.time.ZoneId;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -81,21 +79,16 @@ final class EventsCommand extends BaseCommand.Client {
         Printer printer = program().printer();
         ZoneId zone = program().surroundings().zone();
         EventFilter filter = new EventFilter(request);
-        // The stream is reopened periodically, so skip duplicates by each origin's sequence number.
-        Map<String, Long> seen = new HashMap<>();
+        SeenEvents seen = new SeenEvents();
         Consumer<Event> show = event -> {
             // A notice of missing events has no number.
-            if (event.getSequence() == 0
-                    || (event.getSequence() > seen.getOrDefault(event.getOrigin(), 0L) && filter.test(event))) {
-                seen.merge(event.getOrigin(), event.getSequence(), Math::max);
+            if (event.getSequence() == 0 || (filter.test(event) && seen.add(event))) {
                 printer.printNext(
                         () -> ProtoJson.tree(event), () -> List.of(EventView.line(event, zone, printer.colours())));
             }
         };
-        if (!filter.isEmpty()) {
-            // The stream's backlog is not filtered, so it may hold none of them.
-            past(client, request).forEach(show);
-        }
+        // The stream's backlog is not filtered, and lacks the events of hosts that are gone.
+        past(client, request).forEach(show);
         WatchEventsRequest watch =
                 WatchEventsRequest.newBuilder().setBacklog(limit).build();
         client.<WatchEventsResponse>follow(stub -> stub.watchEvents(watch), message -> {

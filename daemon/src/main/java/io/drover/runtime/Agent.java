@@ -7,6 +7,8 @@ import io.drover.api.HostServer;
 import io.drover.api.ReportServer;
 import io.drover.api.StateWatch;
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.EventArchive;
+import io.drover.api.history.EventReplicator;
 import io.drover.api.history.Histories;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
@@ -208,8 +210,10 @@ final class Agent implements AutoCloseable {
                 coordination.records(),
                 channels::to,
                 () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
-        ClusterServiceServer service = new ClusterServiceServer(access, new EventFeed(config.node(), journal, clock));
-        Histories histories = closing.add("histories", new Histories(data.path(), access, clock));
+        EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
+        ClusterServiceServer service =
+                new ClusterServiceServer(access, new EventFeed(config.node(), journal, archive, clock));
+        Histories histories = closing.add("histories", new Histories(data.path(), archive, access, clock));
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,
@@ -266,6 +270,13 @@ final class Agent implements AutoCloseable {
                 .every(
                         Duration.ofSeconds(1),
                         () -> histories.tend(isVoter.getAsBoolean(), node.node().lastReport()));
+        EventLoop copier =
+                closing.add("event copier", new EventLoop("drover-event-copies", clock, Thread.NORM_PRIORITY));
+        EventReplicator replicator = new EventReplicator(journal, archive, copier::execute);
+        copier.every(Duration.ofMillis(250), replicator::archiveOwnEvents);
+        copier.every(
+                Duration.ofSeconds(1),
+                () -> replicator.replicate(isVoter.getAsBoolean(), access.peerNames(), access::agent));
         Supplier<List<VmId>> newGuests = () -> loop.ask(
                         () -> CompletableFuture.completedFuture(node.node().guestsToAdd()))
                 .join();

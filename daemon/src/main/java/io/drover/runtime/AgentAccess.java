@@ -57,8 +57,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -158,6 +160,13 @@ final class AgentAccess implements ClusterAccess {
             }
         });
         return peers;
+    }
+
+    /** Returns the names of the other live agents, without opening channels to them. */
+    Set<NodeId> peerNames() {
+        Set<NodeId> names = new TreeSet<>(neighbours.addresses().keySet());
+        names.remove(self);
+        return names;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.EventArchive;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
@@ -35,7 +36,7 @@ class EventFeedTest {
     }
 
     private List<String> list(EventJournal journal, UnaryOperator<ListEventsRequest.Builder> filters) {
-        return new EventFeed(SELF, journal, () -> now)
+        return new EventFeed(SELF, journal, new EventArchive(folder), () -> now)
                         .list(filters.apply(ListEventsRequest.newBuilder()).build(), Map.of())
                         .toCompletableFuture()
                         .join()

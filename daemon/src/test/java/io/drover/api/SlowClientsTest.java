@@ -3,6 +3,7 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.events.EventJournal;
+import io.drover.api.history.EventArchive;
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
@@ -108,8 +109,8 @@ class SlowClientsTest {
         assertThat(client.asked()).isEqualTo(2);
     }
 
-    private static void watch(EventJournal journal, Duration timeout, SlowClient<WatchEventsResponse> client) {
-        new EventFeed(SELF, journal, CLOCK, timeout)
+    private void watch(EventJournal journal, Duration timeout, SlowClient<WatchEventsResponse> client) {
+        new EventFeed(SELF, journal, new EventArchive(folder), CLOCK, timeout)
                 .watch(WatchEventsRequest.newBuilder().setBacklog(20).build(), Map::of, client);
     }
 

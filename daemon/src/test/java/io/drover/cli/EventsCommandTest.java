@@ -2,6 +2,7 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.google.protobuf.Timestamp;
 import io.drover.cli.output.Quantities;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
@@ -9,6 +10,7 @@ import io.drover.proto.v1.Severity;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +40,37 @@ class EventsCommandTest {
             return Quantities.instant(
                     cluster.requests(ListEventsRequest.class).get(0).getSince());
         }
+    }
+
+    @Test
+    void searchNeedsEveryWordInAnyCase() throws IOException {
+        Event.Builder event = Event.newBuilder().setTopic("vm").setSubject("web");
+        try (FakeCluster cluster = new FakeCluster()) {
+            cluster.events(
+                    event.setText("priority=high").build(),
+                    event.setText("has crashed").build());
+
+            Run.Result result = new Run(home).agents(cluster.address()).drover("events", "--search", "PRIORITY web");
+
+            assertThat(result.out()).contains("priority=high").doesNotContain("crashed");
+        }
+    }
+
+    @Test
+    void followerShowsEachEventOnceAcrossAClockChangeAndAReplacement() {
+        List<Event> events = List.of(event(50, 100), event(51, 90), event(1, 200), event(2, 200));
+        SeenEvents seen = new SeenEvents();
+
+        assertThat(events.stream().filter(seen::add).toList()).isEqualTo(events);
+        assertThat(events.stream().filter(seen::add).toList()).isEmpty();
+    }
+
+    private static Event event(long sequence, long second) {
+        return Event.newBuilder()
+                .setOrigin("node1")
+                .setSequence(sequence)
+                .setAt(Timestamp.newBuilder().setSeconds(second))
+                .build();
     }
 
     @Test

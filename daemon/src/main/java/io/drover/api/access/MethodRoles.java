@@ -105,6 +105,8 @@ public final class MethodRoles {
                 ChoreServiceGrpc.getRunChoreMethod(),
                 HistoryServiceGrpc.getListWatchesMethod(),
                 HistoryServiceGrpc.getListLoadMethod(),
+                HistoryServiceGrpc.getListEventSegmentsMethod(),
+                HistoryServiceGrpc.getGetEventSegmentMethod(),
                 InventoryServiceGrpc.getListHostVmsMethod(),
                 InventoryServiceGrpc.getGetRoleOwnersMethod(),
                 InventoryServiceGrpc.getRemoveRoleMethod(),

@@ -2,10 +2,15 @@ package io.drover.api.history;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
+import io.drover.api.Turns;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeReport;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GetEventSegmentRequest;
+import io.drover.proto.v1.GetEventSegmentResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
+import io.drover.proto.v1.ListEventSegmentsRequest;
+import io.drover.proto.v1.ListEventSegmentsResponse;
 import io.drover.proto.v1.ListLoadRequest;
 import io.drover.proto.v1.ListLoadResponse;
 import io.drover.proto.v1.ListWatchesRequest;
@@ -17,6 +22,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -36,9 +42,15 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final InstantSource clock;
     private final WatchFolder watches;
     private final LoadFolder load;
+    private final EventArchive events;
+
+    /** If the disk hangs, the voters' repeated calls block only one thread. */
+    private final Turns segmentReads = new Turns();
+
     private final Watcher watcher = new Watcher();
 
-    public Histories(Path dataDirectory, ClusterAccess cluster, InstantSource clock) {
+    public Histories(Path dataDirectory, EventArchive events, ClusterAccess cluster, InstantSource clock) {
+        this.events = events;
         this.cluster = cluster;
         this.clock = clock;
         this.watches = new WatchFolder(dataDirectory.resolve("availability"));
@@ -88,6 +100,27 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                 CompletableFuture.supplyAsync(() -> ListLoadResponse.newBuilder()
                         .addAllPoints(load.lastDay(request.getVm(), clock.instant()))
                         .build()),
+                out);
+    }
+
+    @Override
+    public void listEventSegments(ListEventSegmentsRequest request, StreamObserver<ListEventSegmentsResponse> out) {
+        SortedMap<String, String> segments = events.digests();
+        ListEventSegmentsResponse.Builder answer = ListEventSegmentsResponse.newBuilder()
+                .setDigest(EventArchive.digestOf(
+                        segments.entrySet().stream().map(each -> each.getKey() + each.getValue())));
+        if (!answer.getDigest().equals(request.getKnownDigest())) {
+            answer.putAllSegments(segments);
+        }
+        Observers.answer(CompletableFuture.completedStage(answer.build()), out);
+    }
+
+    @Override
+    public void getEventSegment(GetEventSegmentRequest request, StreamObserver<GetEventSegmentResponse> out) {
+        Observers.answer(
+                segmentReads.next(() -> CompletableFuture.completedStage(GetEventSegmentResponse.newBuilder()
+                        .setSegment(events.segment(request.getName()))
+                        .build())),
                 out);
     }
 

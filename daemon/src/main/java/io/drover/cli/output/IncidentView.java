@@ -22,7 +22,7 @@ public final class IncidentView {
         }
         incident.getProofsList().forEach(proof -> details.line("proof", told(proof, zone)));
         incident.getToDoList().forEach(problem -> details.line("to do", problem));
-        details.line("no events of", String.join(", ", answer.getSilentNodesList()));
+        details.line("no answer from", String.join(", ", answer.getSilentNodesList()));
         Table outages = new Table()
                 .column("VM")
                 .column("STOPPED")

@@ -124,7 +124,8 @@ export const graphs = (subject, cpus, memory, events = []) =>
             ${graph("Processors", points, (point) => Math.min(1, point.processors / Math.max(1, cpus)), 1, percent, marksOf(events))}
             ${graph("Memory", points, (point) => point.memory, memory, size, marksOf(events))}
           </div>`
-        : html`<p class="muted">Nothing has been measured yet.</p>`,
-      silentNodes.length ? html`<p class="muted">What ${silentNodes.join(", ")} has measured is missing: no answer.</p>` : nothing,
+        : nothing,
+      points.length || silentNodes.length ? nothing : html`<p class="muted">Nothing has been measured yet.</p>`,
+      silentNodes.length ? html`<p class="muted">Measurements stored on ${silentNodes.join(", ")} are unavailable: no answer.</p>` : nothing,
     ]),
   );

@@ -24,7 +24,7 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, oth
       <h3 id="summary">${sentence(summary)}</h3>
       <dl>
         ${firstSign ? fact("First sign", firstSign) : nothing} ${proofs.map((proof) => fact("Proof", proof))}
-        ${silentNodes.length ? html`<dt>No events of</dt><dd>${silentNodes.join(", ")}</dd>` : nothing}
+        ${silentNodes.length ? html`<dt>No answer from</dt><dd>${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</dd>` : nothing}
       </dl>
       ${outages.length ? outageTable(outages) : nothing}
     </section>

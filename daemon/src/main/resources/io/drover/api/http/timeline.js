@@ -115,7 +115,7 @@ export function timeline({ status }, place) {
       <div class="card">
         ${chart(events, from, days)}
         ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are counted. The export has all.</p>` : nothing}
-        ${silentNodes.length ? html`<p>The events of ${silentNodes.join(", ")} are missing: no answer.</p>` : nothing}
+        ${silentNodes.length ? html`<p>No answer from ${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</p>` : nothing}
       </div>
       ${list(events, place)}`,
     )}`;
