@@ -83,6 +83,21 @@ tests:
           - {labels: '{alertname="DroverMaintenanceFailed"}', value: 1}
           - {labels: '{alertname="DroverUpdateMissed"}', value: 1}
 
+  - name: replication gets its longest interval to recover
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="replication_failing", subject="db"}', values: 1x20}
+      - {series: 'drover_problem{job="drover", instance="a", kind="replication_unknown", subject="web"}', values: 1x20}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 14m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 15m
+        exp_samples:
+          - {labels: '{alertname="DroverReplicationFailing"}', value: 1}
+          - {labels: '{alertname="DroverReplicationUnknown"}', value: 1}
+
   - name: other problems must last
     interval: 1m
     input_series:

@@ -225,6 +225,22 @@ groups:
           summary: 'Node {{ $labels.subject }} was not updated'
           description: '"drover maintenance status" says why, and when it was last updated.'
 
+      - alert: DroverReplicationFailing
+        expr: max by (job, subject) (drover_problem{kind="replication_failing"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The replica of VM {{ $labels.subject }} is not kept current'
+          description: '"drover vm show" says why, and which cmdlet helps.'
+
+      - alert: DroverReplicationUnknown
+        expr: max by (job, subject) (drover_problem{kind="replication_unknown"})
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The replication of VM {{ $labels.subject }} cannot be checked'
+          description: '"drover vm show" says why, and which cmdlet helps.'
+
       - alert: DroverRuleBroken
         expr: max by (job, subject) (drover_problem{kind="rule_broken"})
         for: 15m

@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.FailoverAdvice;
 import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.QuorumView;
+import io.drover.engine.coordinator.status.Replications;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -89,6 +90,7 @@ public final class StatusResponses {
             answer.addNodes(status);
         });
         Arrivals arrivals = new Arrivals(view);
+        Replications replications = new Replications(view);
         view.vms().values().forEach(vm -> {
             VmStatus.Builder status = vm(vm, diagnosis.condition(vm.id()), view);
             since.apply("vm/" + vm.id())
@@ -98,6 +100,7 @@ public final class StatusResponses {
                     .ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.failovers().get(vm.id()))
                     .ifPresent(failover -> status.setFailover(toProto(failover)));
+            replications.of(vm).map(ReplicationResponses::of).ifPresent(status::setReplication);
             answer.addVms(status);
         });
         WindowsResponses.addTo(answer, view);
@@ -261,7 +264,9 @@ public final class StatusResponses {
     }
 
     public static VmStatus.Builder vm(VmRecord vm, ClusterView view) {
-        return vm(vm, VmStates.of(vm, view), view);
+        VmStatus.Builder status = vm(vm, VmStates.of(vm, view), view);
+        new Replications(view).of(vm).map(ReplicationResponses::of).ifPresent(status::setReplication);
+        return status;
     }
 
     private static VmStatus.Builder vm(VmRecord vm, VmStates.Condition condition, ClusterView view) {

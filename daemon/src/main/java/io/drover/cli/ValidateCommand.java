@@ -11,6 +11,7 @@ import io.drover.cli.output.Colour;
 import io.drover.cli.output.EstimateView;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RehearsalView;
+import io.drover.cli.output.ReplicationView;
 import io.drover.cli.output.Table;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
@@ -44,8 +45,8 @@ import picocli.CommandLine.Parameters;
         description = {
             "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
             "Estimates each VM's failover time, and says what would shorten it. That advice does not change the exit code.",
-            "For Hyper-V hosts it also shows whether and when they were rehearsed.",
-            "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, or no VM would start after a power failure."
+            "For Hyper-V hosts it also shows whether and when they were rehearsed, and the state of Hyper-V Replica.",
+            "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, replication is failing or unknown, or no VM would start after a power failure."
         })
 final class ValidateCommand extends BaseCommand.Client {
     @Parameters(paramLabel = "VM", description = "Only these VMs, and no hosts.")
@@ -87,6 +88,10 @@ final class ValidateCommand extends BaseCommand.Client {
                         () -> tree(vms, hosts, problems, rehearsals, advice),
                         () -> lines(vms, hosts, problems, rehearsals, advice));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
+                && vms.stream()
+                        .filter(VmStatus::hasReplication)
+                        .map(VmStatus::getReplication)
+                        .allMatch(ReplicationView::isCurrent)
                 && hosts.stream().allMatch(host -> host.getDrain().getPossible());
         return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
     }
@@ -136,10 +141,13 @@ final class ValidateCommand extends BaseCommand.Client {
             List<FailoverAdvice> advice) {
         ObjectNode tree = JsonNodeFactory.instance.objectNode();
         ArrayNode ofVms = tree.putArray("vms");
-        vms.forEach(vm -> ofVms.addObject()
-                .put("name", vm.getName())
-                .put("node", vm.getNode())
-                .set("failover", vm.hasFailover() ? ProtoJson.tree(vm.getFailover()) : tree.nullNode()));
+        for (VmStatus vm : vms) {
+            ObjectNode entry = ofVms.addObject().put("name", vm.getName()).put("node", vm.getNode());
+            entry.set("failover", vm.hasFailover() ? ProtoJson.tree(vm.getFailover()) : tree.nullNode());
+            if (vm.hasReplication()) {
+                entry.set("replication", ProtoJson.tree(vm.getReplication()));
+            }
+        }
         ArrayNode ofHosts = tree.putArray("nodes");
         hosts.forEach(
                 host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
@@ -182,6 +190,8 @@ final class ValidateCommand extends BaseCommand.Client {
                 lines.addAll(table.lines(program().printer().colours()));
             }
         }
+        lines.addAll(ReplicationView.table(vms, program().printer().colours()));
+        lines.addAll(ReplicationView.findings(vms));
         lines.addAll(RehearsalView.results(
                 rehearsals, program().surroundings().zone(), program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));

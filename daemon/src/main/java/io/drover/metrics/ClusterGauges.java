@@ -10,6 +10,7 @@ import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationKind;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.ReplicationStatus;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -21,6 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Gauges for this agent's view of the cluster, using one snapshot per scrape. Each state has its own 0 or 1 gauge, so
@@ -46,6 +48,7 @@ final class ClusterGauges {
         registerNodes();
         registerProbes();
         registerValidation();
+        registerReplication();
     }
 
     private void registerCluster() {
@@ -143,6 +146,30 @@ final class ClusterGauges {
                                     vm -> vm.getFailover().getPossible(), Collectors.counting()));
                     counts.forEach((isPossible, count) -> callback.call(count, isPossible.toString()));
                 });
+    }
+
+    private void registerReplication() {
+        gauge(
+                "drover_vm_replication_info",
+                "1 for each VM that uses Hyper-V Replica.",
+                List.of("vm", "health", "role", "state", "peer"),
+                callback -> replicatedVms().forEach(vm -> {
+                    ReplicationStatus status = vm.getReplication();
+                    callback.call(
+                            1, vm.getName(), status.getHealth(), status.getRole(), status.getState(), status.getPeer());
+                }));
+        gauge(
+                "drover_vm_replication_age_seconds",
+                "Time since the last copy reached the VM's replica; absent if unknown.",
+                List.of("vm"),
+                callback -> replicatedVms()
+                        .filter(vm -> vm.getReplication().hasAge())
+                        .forEach(vm -> callback.call(
+                                (double) vm.getReplication().getAge().getSeconds(), vm.getName())));
+    }
+
+    private Stream<VmStatus> replicatedVms() {
+        return picture.get().getVmsList().stream().filter(VmStatus::hasReplication);
     }
 
     private void nodeGauge(String name, String help, ToDoubleFunction<NodeStatus> value) {

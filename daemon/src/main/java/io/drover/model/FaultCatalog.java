@@ -86,6 +86,20 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.QUORUM_FORCED, "", text).because(Cause.REQUESTED);
     }
 
+    public static Fault replicationFailing(VmId vm, String why, String remedy) {
+        return Fault.of(
+                FaultKind.REPLICATION_FAILING,
+                vm,
+                "the replica of " + vm + " is not kept current: " + why + "; " + remedy);
+    }
+
+    public static Fault replicationUnknown(VmId vm, String why, String remedy) {
+        return Fault.of(
+                FaultKind.REPLICATION_UNKNOWN,
+                vm,
+                "the replication of " + vm + " cannot be checked: " + why + "; " + remedy);
+    }
+
     public static Fault clusterStopped(Operation stop) {
         String text = "the cluster is stopped by " + stop.actor() + bracketed(stop.reason())
                 + "; its VMs start when the hosts have restarted, or with: drover cluster start";

@@ -28,6 +28,8 @@ public record FaultGroup(Fault lead, List<Fault> others) {
             FaultKind.VM_UNMONITORED,
             FaultKind.VM_UNPROTECTED,
             FaultKind.VM_HUNG,
+            FaultKind.REPLICATION_FAILING,
+            FaultKind.REPLICATION_UNKNOWN,
             FaultKind.VM_PAUSED,
             FaultKind.VM_UNSAFE);
 

@@ -88,6 +88,10 @@ public enum FaultKind implements Labelled {
     /** A host has a registration of a VM that lives elsewhere, and cannot take that VM. */
     STALE_REGISTRATION(Severity.WARNING, FaultRemedy.NONE),
 
+    /** Hyper-V Replica does not keep a VM's replica current. */
+    REPLICATION_FAILING(Severity.WARNING, FaultRemedy.NONE),
+    /** A host cannot read the state of a VM's replication. */
+    REPLICATION_UNKNOWN(Severity.WARNING, FaultRemedy.NONE),
     /** A maintenance run has hosts left, and nobody leads it or has paused it. */
     MAINTENANCE_STOPPED(Severity.WARNING, FaultRemedy.RESUME_MAINTENANCE),
     /** A host has failed in a maintenance run that the cluster has led, and is still out of service. */

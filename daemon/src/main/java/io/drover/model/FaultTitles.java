@@ -51,6 +51,8 @@ public final class FaultTitles {
             case VM_UNSAFE -> vms + " could not fail over";
             case STALE_REGISTRATION ->
                 count == 1 ? "A host has a stale registration" : "Hosts have " + count + " stale registrations";
+            case REPLICATION_FAILING -> are + "not being replicated";
+            case REPLICATION_UNKNOWN -> "The replication of " + vms + " cannot be checked";
             case MAINTENANCE_STOPPED -> "The maintenance run has stopped";
             case MAINTENANCE_FAILED -> "The update of " + subject + " has failed";
             case UPDATE_MISSED ->

@@ -20,6 +20,7 @@ import java.util.Set;
  * @param retired those of the copies that a takeover has left behind, each with what keeps it from being removed; that is
  *     an empty string until a removal has failed
  * @param localFolder empty if it takes no VMs with local files
+ * @param replications its replicated VMs and its replicas, by upper-case GUID
  */
 @RecordBuilder
 public record HostAbilities(
@@ -31,10 +32,20 @@ public record HostAbilities(
         Set<VmId> copies,
         Map<VmId, String> retired,
         Optional<LocalFolder> localFolder,
-        FailoverFacts failover)
+        FailoverFacts failover,
+        Map<String, Replication> replications)
         implements HostAbilitiesBuilder.With {
     public static final HostAbilities UNKNOWN = new HostAbilities(
-            "", Map.of(), Map.of(), Map.of(), Set.of(), Set.of(), Map.of(), Optional.empty(), FailoverFacts.UNKNOWN);
+            "",
+            Map.of(),
+            Map.of(),
+            Map.of(),
+            Set.of(),
+            Set.of(),
+            Map.of(),
+            Optional.empty(),
+            FailoverFacts.UNKNOWN,
+            Map.of());
 
     public HostAbilities {
         offers = Map.copyOf(offers);
@@ -43,6 +54,7 @@ public record HostAbilities(
         unread = Set.copyOf(unread);
         copies = Set.copyOf(copies);
         retired = Map.copyOf(retired);
+        replications = Map.copyOf(replications);
     }
 
     /** Returns why the host cannot run a VM, or empty if it can as far as is known. */
@@ -82,7 +94,8 @@ public record HostAbilities(
                 .map(folder -> Obstacles.noDiskSpace(folder.path(), bytes));
     }
 
-    private boolean has(Need need) {
+    /** Returns false only if the host is known not to meet a need. */
+    public boolean has(Need need) {
         Set<String> offered = offers.get(need.kind());
         return offered == null || need.anyOf().stream().anyMatch(offered::contains);
     }

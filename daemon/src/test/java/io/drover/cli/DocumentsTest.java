@@ -17,6 +17,10 @@ import io.drover.model.Labelled;
 import io.drover.model.Limits;
 import io.drover.model.ObstacleKind;
 import io.drover.model.RefusalCode;
+import io.drover.model.ReplicationFindingKind;
+import io.drover.model.ReplicationHealth;
+import io.drover.model.ReplicationRole;
+import io.drover.model.ReplicationState;
 import io.drover.model.SettingTable;
 import io.drover.model.UnknownWait;
 import io.drover.model.VmSpec;
@@ -143,7 +147,11 @@ class DocumentsTest {
                 ObstacleKind.class,
                 RefusalCode.class,
                 UnknownWait.class,
-                FailoverAdviceKind.class)) {
+                FailoverAdviceKind.class,
+                ReplicationHealth.class,
+                ReplicationRole.class,
+                ReplicationState.class,
+                ReplicationFindingKind.class)) {
             String source =
                     Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
             text.append("\n## " + type.getSimpleName() + "\n\n| Label | Meaning |\n|---|---|\n");

@@ -15,6 +15,8 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ValidateCommandTest {
     @TempDir
@@ -59,5 +61,24 @@ class ValidateCommandTest {
         older.getVmsBuilder(0).getFailoverBuilder().clearEstimate();
 
         assertThat(succeed(older, "validate")).contains("to hv3").doesNotContain("FAILOVER TIME");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ok, 0", "warning, 0", "unknown, 1", "failing, 1", "from_a_newer_release, 1"})
+    void replicationPassesOnlyIfItIsKnownToWork(String health, int exit) throws IOException {
+        cluster.run(vm("a"));
+        GetStatusResponse.Builder status = status();
+        status.getVmsBuilder(0)
+                .getReplicationBuilder()
+                .setHealth(health)
+                .setRole("primary")
+                .setState("replicating")
+                .setPeer("dr1");
+
+        try (FakeCluster agent = new FakeCluster().status(status.build())) {
+            Run.Result result = new Run(home).agents(agent.address()).drover("validate");
+            assertThat(result.exit()).isEqualTo(exit);
+            assertThat(result.out()).containsPattern("a +" + health + " +primary +replicating +dr1 +unknown");
+        }
     }
 }

@@ -73,7 +73,7 @@ class DroverMetricsTest {
         metrics.lease().did(LeaseAction.PAUSED);
         metrics.lease().leftFrom(() -> Optional.of(millis(1)));
         metrics.fencing().requested("device", FencingMetrics.Request.OFF, "taken", millis(1));
-        metrics.statusFrom(DroverMetricsTest::picture);
+        metrics.statusFrom(DroverMetricsTest::withReplication);
         metrics.refused(RefusalCause.NOT_ENOUGH_MEMORY);
         metrics.probesFrom(() -> List.of(new ProbeStatus("raid", HealthLevel.CRITICAL, "failed", Instant.EPOCH)));
         List<String> lines = lines();
@@ -335,5 +335,26 @@ class DroverMetricsTest {
                         .setKind(OperationKind.OPERATION_KIND_DRAIN)
                         .setState(OperationState.OPERATION_STATE_RUNNING))
                 .build();
+    }
+
+    private static GetStatusResponse withReplication() {
+        GetStatusResponse.Builder status = picture().toBuilder();
+        status.addVmsBuilder()
+                .setName("known")
+                .getReplicationBuilder()
+                .getAgeBuilder()
+                .setSeconds(90);
+        status.addVmsBuilder().setName("unread").getReplicationBuilder().setHealth("unknown");
+        return status.build();
+    }
+
+    @Test
+    void anUnknownReplicationAgeIsNotReportedAsZero() {
+        metrics.statusFrom(DroverMetricsTest::withReplication);
+
+        assertThat(lines())
+                .anyMatch(line -> line.startsWith("drover_vm_replication_info{health=\"unknown\""))
+                .filteredOn(line -> line.startsWith("drover_vm_replication_age_seconds"))
+                .containsExactly("drover_vm_replication_age_seconds{vm=\"known\"} 90.0");
     }
 }

@@ -3,6 +3,7 @@ package io.drover.sim.hyperv;
 import io.drover.sim.hyperv.host.Backups;
 import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.EmulatedHost;
+import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.host.Fitting;
@@ -64,6 +65,7 @@ final class EstateControls {
         all.put("/vm/branch", query -> hands(query).branchDisks(query.text("folder")));
         all.put("/vm/checkpoint", this::checkpoint);
         all.put("/vm/copy", this::copy);
+        all.put("/vm/replication", this::replicate);
         all.put("/vm/stall", this::stall);
         all.put("/vm/backup", this::backUp);
         all.put("/vm/restore", query -> backups(query).restore(query.seconds()));
@@ -142,6 +144,18 @@ final class EstateControls {
         OtherHands.Copy kind = ControlQuery.choice("copy", query.text("as"), OtherHands.Copy.values());
         String folder = query.find("folder").orElse("D:\\" + query.text("as") + "\\" + query.text("vm"));
         hands(query).copyTo(hosts.host(query.text("to")), kind, folder);
+    }
+
+    private void replicate(ControlQuery query) {
+        Found found = find(query);
+        EmulatedReplication replication = new EmulatedReplication(found.host(), found.vm());
+        if (query.find("state").isPresent()) {
+            query.number("state").ifPresent(replication::setState);
+        } else if (query.find("seconds").isPresent()) {
+            replication.stall(query.seconds());
+        } else {
+            replication.perform(ControlQuery.choice("action", query.text("do"), EmulatedReplication.Action.values()));
+        }
     }
 
     private void stall(ControlQuery query) {

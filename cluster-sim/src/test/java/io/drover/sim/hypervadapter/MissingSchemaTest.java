@@ -23,7 +23,9 @@ import io.drover.model.StoragePlan;
 import io.drover.model.Survey;
 import io.drover.model.VmId;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.Fitting;
+import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
@@ -123,7 +125,10 @@ class MissingSchemaTest {
     @ValueSource(booleans = {false, true})
     void eachMissingNameAffectsOnlyItsOwnFeature(boolean hasAmbiguousFaults) {
         site.hosts.misbehave("HV1", Misbehaviour.AMBIGUOUS_QUERY_FAULTS, hasAmbiguousFaults);
-        // Some queries are sent only on a host with problems.
+        // Some queries are sent only on a host with replication, or with problems.
+        EmulatedHost primary = site.hosts.host("HV1");
+        new OtherHands(primary, primary.vm(GUID).orElseThrow())
+                .copyTo(site.hosts.host("HV2"), OtherHands.Copy.REPLICA, "D:\\replica");
         site.hosts.misbehave("HV1", Misbehaviour.UPLINKS_DOWN, true);
         site.hosts.host("HV1").healthRecords().setDiskHealth(2);
         remove(SUMMARY_METHOD);

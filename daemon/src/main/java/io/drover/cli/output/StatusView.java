@@ -53,6 +53,7 @@ public final class StatusView {
         if (status.getVmsCount() > 0) {
             lines.add("");
             lines.addAll(vms());
+            lines.addAll(ReplicationView.table(status.getVmsList(), colours));
         }
         for (WindowsCluster windows : status.getWindowsClustersList()) {
             lines.add("");

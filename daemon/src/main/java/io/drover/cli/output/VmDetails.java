@@ -44,6 +44,9 @@ public final class VmDetails {
                     outlook.getPossible() ? "to " + outlook.getTarget() : "not possible: " + outlook.getWhy());
             details.line("failover time", outlook.hasEstimate() ? EstimateView.summary(outlook.getEstimate()) : "");
         }
+        if (vm.hasReplication()) {
+            ReplicationView.addTo(details, vm.getReplication(), colours);
+        }
         details.line("drained from", vm.getDrainedFrom());
 
         details.line("memory", Quantities.bytes(vm.getMemory()));

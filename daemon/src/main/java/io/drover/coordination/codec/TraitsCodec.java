@@ -56,6 +56,7 @@ public final class TraitsCodec {
         if (!host.failover().equals(FailoverFacts.UNKNOWN)) {
             message.setFailover(FailoverFactsCodec.toProto(host.failover()));
         }
+        host.replications().forEach((guid, copy) -> message.putReplications(guid, ReplicationCodec.toProto(copy)));
         host.copies().forEach(vm -> message.addCopies(vm.value()));
         host.retired().forEach((vm, why) -> message.putRetired(vm.value(), why));
         host.localFolder()
@@ -87,7 +88,10 @@ public final class TraitsCodec {
                 message.getLocalFolder().isEmpty()
                         ? Optional.empty()
                         : Optional.of(new LocalFolder(message.getLocalFolder(), message.getLocalFree())),
-                FailoverFactsCodec.fromProto(message.getFailover()));
+                FailoverFactsCodec.fromProto(message.getFailover()),
+                message.getReplicationsMap().entrySet().stream()
+                        .collect(Collectors.toMap(
+                                Map.Entry::getKey, each -> ReplicationCodec.fromProto(each.getValue()))));
     }
 
     /** Returns the shares sorted by name. */

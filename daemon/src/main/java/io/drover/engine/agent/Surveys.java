@@ -3,6 +3,8 @@ package io.drover.engine.agent;
 import io.drover.model.GuestStatus;
 import io.drover.model.HostAbilities;
 import io.drover.model.HostedVm;
+import io.drover.model.Replication;
+import io.drover.model.ReplicationRole;
 import io.drover.model.Survey;
 import io.drover.model.TimeOrder;
 import java.time.Duration;
@@ -51,10 +53,23 @@ final class Surveys {
                     .flatMap(vm -> Stream.ofNullable(vm.guest()))
                     .map(GuestStatus::hypervisorId)
                     .collect(Collectors.toSet()));
+            abilities = abilities.withReplications(unknownReplications());
         }
         asked = core.nextId();
         dueAt = core.in(Timeouts.CALL);
         core.decide(new NodeDecision.TakeSurvey(asked));
+    }
+
+    /** Polls still tell which VMs are replicated, even if no survey has ever been answered. */
+    private Map<String, Replication> unknownReplications() {
+        Map<String, Replication> unknown = new HashMap<>(abilities.replications());
+        unknown.replaceAll((guid, last) -> last.outdated());
+        core.vms.values().stream()
+                .flatMap(vm -> Stream.ofNullable(vm.guest()))
+                .filter(guest -> guest.replicationRole() == ReplicationRole.PRIMARY)
+                .forEach(guest ->
+                        unknown.putIfAbsent(guest.hypervisorId(), Replication.unknown(ReplicationRole.PRIMARY)));
+        return unknown;
     }
 
     void answered(long id, Optional<Survey> survey) {

@@ -148,7 +148,15 @@ public enum Assumption {
     SHUTDOWN_DRAIN(
             Coverage.CLUSTER,
             "The shutdown script drains a host before vmms saves its VMs.",
-            "A restart interrupts the VMs. Drain the host first.");
+            "A restart interrupts the VMs. Drain the host first."),
+    REPLICATION_STATE(
+            Coverage.REPLICA,
+            "Both copies of a replicated VM report their peer, state and last replication time, and the primary its disks.",
+            "Replication is shown as unknown or overdue, or its disks as excluded."),
+    REPLICA_PROMOTED(
+            Coverage.REPLICA,
+            "A replica has its primary's GUID, and reports state 5 or 6 after a failover.",
+            "Drover may start the outdated primary after a failover to its replica.");
 
     /** Whether one host can test an assumption. */
     public enum Coverage {
@@ -156,6 +164,7 @@ public enum Assumption {
         REQUIRED("yes", "an earlier step failed, or the test was interrupted"),
         OPTIONAL("if the host has the feature", "an earlier step failed, or the host lacks the feature"),
         DOMAIN("no", "needs a domain"),
+        REPLICA("no", "needs a Replica server"),
         CLUSTER("no", "needs a second host and a share");
 
         private final String summary;

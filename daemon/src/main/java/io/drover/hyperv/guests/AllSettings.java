@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** The settings of all VMs of a host at one moment. Each class takes one query, however many VMs there are. */
@@ -109,6 +110,14 @@ public final class AllSettings {
         return MoveSettings.disks(storage.getOrDefault(guid, List.of())).stream()
                 .map(MoveSettings::file)
                 .toList();
+    }
+
+    /** Returns the paths of a VM's disks, by the InstanceID of their settings. */
+    public Map<String, String> disksById(String guid) {
+        Map<String, String> disks = new TreeMap<>();
+        MoveSettings.disks(storage.getOrDefault(guid, List.of()))
+                .forEach(row -> disks.put(row.requiredText("InstanceID"), MoveSettings.file(row)));
+        return disks;
     }
 
     public boolean hasSharedDisk(String guid) {

@@ -39,20 +39,21 @@ public final class Inventory {
 
     /**
      * Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available,
-     * replication mode.
+     * replication mode and state.
      */
-    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112, 114);
+    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112, 114, 115);
 
     private static final CimQuery SUMMARIES = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
                     "SELECT Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
-                            + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus,ReplicationMode FROM Msvm_SummaryInformation")
-            .withBatch(200); // About 450 bytes each, so even long names stay below the smallest limit, 150 KB.
+                            + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
+                            + " FROM Msvm_SummaryInformation")
+            .withBatch(200); // About 500 bytes each, so even long names stay below the smallest limit, 150 KB.
 
     private static final CimQuery COMPUTERS = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
-                    "SELECT Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus,ReplicationMode"
-                            + " FROM Msvm_ComputerSystem")
+                    "SELECT Name,ElementName,EnabledState,OtherEnabledState,HealthState,OperationalStatus,ReplicationMode,"
+                            + "ReplicationState FROM Msvm_ComputerSystem")
             .withBatch(200);
 
     private static final CimQuery SERVICE = CimQuery.all(HostCalls.management().cimClass());

@@ -3,6 +3,7 @@ package io.drover.hyperv.guests;
 import io.drover.hyperv.wsman.CimProperties;
 import io.drover.model.GuestState;
 import io.drover.model.ReplicationRole;
+import io.drover.model.ReplicationState;
 
 /** Interprets the numbers in which Hyper-V reports replication. */
 public final class ReplicationCodes {
@@ -15,7 +16,28 @@ public final class ReplicationCodes {
             case 0 -> ReplicationRole.NONE;
             case 1 -> ReplicationRole.PRIMARY;
             case 3 -> ReplicationRole.TEST;
-            default -> state.isInMemory() ? ReplicationRole.PROMOTED : ReplicationRole.STANDBY;
+            default ->
+                state.isInMemory() || state(system) == ReplicationState.FAILED_OVER
+                        ? ReplicationRole.PROMOTED
+                        : ReplicationRole.STANDBY;
+        };
+    }
+
+    /** Reads the ReplicationState of a relationship, a computer system or its summary. */
+    public static ReplicationState state(CimProperties row) {
+        return switch (row.uint16("ReplicationState").orElse(0)) {
+            case 1 -> ReplicationState.INITIAL_PENDING;
+            case 2 -> ReplicationState.INITIAL_IN_PROGRESS;
+            case 3 -> ReplicationState.REPLICATING;
+            case 4 -> ReplicationState.PREPARED_FOR_FAILOVER;
+            case 5, 6 -> ReplicationState.FAILED_OVER;
+            case 7 -> ReplicationState.SUSPENDED;
+            case 8, 16 -> ReplicationState.ERROR;
+            case 9 -> ReplicationState.RESYNC_REQUIRED;
+            case 10 -> ReplicationState.RESYNCHRONIZING;
+            case 11 -> ReplicationState.RESYNC_SUSPENDED;
+            case 12, 13, 14, 15, 18, 19, 20, 21 -> ReplicationState.IN_TRANSITION;
+            default -> ReplicationState.UNKNOWN;
         };
     }
 }

@@ -42,6 +42,7 @@ public final class Surveyor {
     private final Lookups<String> parents;
     private final Lookups<Long> sizes;
     private final Lookups<List<String>> guardians;
+    private final ReplicationReader replication;
     private volatile @Nullable HostOffers offers;
     private long offersAt;
 
@@ -53,6 +54,7 @@ public final class Surveyor {
         this.parents = new Lookups<>(new DiskReach(calls)::parentOf);
         this.sizes = new Lookups<>(new DiskReach(calls)::sizeOf);
         this.guardians = new Lookups<>(new Guardians(calls)::of);
+        this.replication = new ReplicationReader(calls, sizes);
     }
 
     /** See {@link HostManagement#survey}. */
@@ -91,7 +93,9 @@ public final class Surveyor {
                 .filter(vm -> vm.traits().isKnown() && !isUnderstood(vm, settings))
                 .map(HostedVm::hypervisorId)
                 .collect(Collectors.toSet());
-        return new Survey(vms, host.abilities().withUnread(unread));
+        return new Survey(
+                vms,
+                host.abilities().withUnread(unread).withReplications(replication.read(systems, settings, switches)));
     }
 
     /** Returns whether each TPM and device of a VM has come out as a need, and no disk's parent is hidden. */
@@ -108,7 +112,7 @@ public final class Surveyor {
     /** See {@link HostManagement#lookCloser}. */
     void lookCloser(Predicate<String> isDiskOfOtherHost) {
         parents.catchUp(isDiskOfOtherHost);
-        sizes.catchUp();
+        sizes.catchUp(disk -> Shares.isShared(disk) && isDiskOfOtherHost.test(disk));
     }
 
     /** Returns the host's computer name, which only a reboot changes. */

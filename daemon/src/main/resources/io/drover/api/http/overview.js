@@ -27,6 +27,8 @@ const BY_KIND = {
   node_down: openHost,
   node_too_old: openHost,
   node_unhealthy: openHost,
+  replication_failing: openVm,
+  replication_unknown: openVm,
   vm_down: openVm,
   vm_hung: openVm,
   vm_kept: openVm,

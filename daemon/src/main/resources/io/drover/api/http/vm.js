@@ -5,7 +5,7 @@ import { load } from "./live.js";
 import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
 import { eventTable } from "./timeline.js";
-import { vmSettings } from "./vms.js";
+import { lastCopy, replicationHealth, vmSettings } from "./vms.js";
 import * as actions from "./actions.js";
 
 const HOSTS_LISTED = 50;
@@ -67,6 +67,19 @@ const why = ({ vm, sentences, candidates }) =>
     ),
   ]);
 
+function replication(status) {
+  if (!status) return nothing;
+  const { role, state, peer, interval, findings } = status;
+  return section("replication", "Hyper-V Replica", nothing, [
+    table(
+      "Replication",
+      ["Health", "Role", "State", "Peer", "Last copy", "Interval"],
+      [[replicationHealth(status), role, state.replaceAll("_", " "), peer, lastCopy(status) || "unknown", interval && duration(interval)]],
+    ),
+    findings.map(({ text, remedy }) => html`<p>Found: ${text}.<br />${sentence(remedy)}</p>`),
+  ]);
+}
+
 export const vm = (snapshot, { name = "" }) =>
   whenLoaded(load("ExplainVm", { vm: name }), (explained) => {
     const { vm } = explained;
@@ -75,7 +88,7 @@ export const vm = (snapshot, { name = "" }) =>
       <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${buttons(explained)}</div></div>
       <div class="columns">
         <div class="side">
-          ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
+          ${replication(vm.replication)} ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
           ${section(
             "history",
             "Events",

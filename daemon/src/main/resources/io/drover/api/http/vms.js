@@ -1,6 +1,6 @@
 // The table of all VMs.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, hostLink, pager, size, stateOf, table, tellingOnce, vmLink, words } from "./format.js";
+import { address, badge, counted, duration, filter, hostLink, pager, size, stateOf, table, tellingOnce, vmLink, words } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import { reasons } from "./overview.js";
@@ -31,6 +31,12 @@ const note = (vm, tell) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} 
 
 const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : badge("no", "warn"));
 
+export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
+
+export const lastCopy = ({ age }) => (typeof age === "number" ? `${duration(age)} ago` : "");
+
+const replica = ({ replication }) => replication && html`<span>${replicationHealth(replication)} ${lastCopy(replication)}</span>`;
+
 export const vmSettings = () => load("GetConfig").answer?.vmSettings ?? [];
 
 const buttons = (hosts) => (vms) => [
@@ -44,12 +50,18 @@ const buttons = (hosts) => (vms) => [
 /** Draws a snapshot's VMs, with their notes as `tell` draws them, and without the column that is named. */
 export function vmTable({ status, targets }, place, tell, without) {
   const columns = Object.keys(COLUMNS).filter((column) => column !== without);
+  const ifReplicated = (cell) => (status.vms.some((vm) => vm.replication) ? [cell] : []);
   return [
     actions.may("operator") ? chosen.bar(status.vms, buttons(targets)) : nothing,
     table(
       "List of VMs",
-      [...columns.map((column) => head(column, place)), "Fails over", "Note"],
-      status.vms.map((vm) => [...columns.map((column) => COLUMNS[column][1](vm)), failover(vm), note(vm, tell)]),
+      [...columns.map((column) => head(column, place)), "Fails over", ...ifReplicated("Replication"), "Note"],
+      status.vms.map((vm) => [
+        ...columns.map((column) => COLUMNS[column][1](vm)),
+        failover(vm),
+        ...ifReplicated(replica(vm)),
+        note(vm, tell),
+      ]),
     ),
   ];
 }

@@ -2,7 +2,13 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.Replication;
+import io.drover.model.ReplicationRole;
+import io.drover.model.VmId;
 import java.time.Duration;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 class SurveysTest {
@@ -17,5 +23,19 @@ class SurveysTest {
         world.pass(Duration.ofSeconds(12));
 
         assertThat(world.core.abilities().unread()).hasSize(1);
+    }
+
+    @Test
+    void theReplicationOfAPrimaryIsUnknownWhileSurveysFail() {
+        NodeWorld world = new NodeWorld();
+        world.hasRegistrations = true;
+        world.runsHere(NodeWorld.vm(1));
+        world.namesakes.add(new GuestStatus(new VmId("files"), GuestState.RUNNING, 1, false, "", "A", "a.vmcx", false)
+                .withReplicationRole(ReplicationRole.PRIMARY));
+
+        world.pass(Duration.ofSeconds(24));
+
+        assertThat(world.core.abilities().replications())
+                .isEqualTo(Map.of("A", Replication.unknown(ReplicationRole.PRIMARY)));
     }
 }

@@ -47,6 +47,10 @@ public final class EmulatedHost implements Repository, Methods {
     private final HostMethods methods;
     private boolean isUp = true;
     private boolean isServiceStopped;
+
+    /** Whether it accepts replication. It does from its first replica on. */
+    boolean isReplicaServer;
+
     private boolean hadService = true;
     private long serviceStarts;
     private Effort effort = new Effort(0, Duration.ZERO);
@@ -315,7 +319,7 @@ public final class EmulatedHost implements Repository, Methods {
             storage().overwrite(file(vm.guestState()), StateFiles.guestState(count + 1));
         }
         macs.assign(vm);
-        vm.guest = Optional.of(new GuestMemory(before + 1, now()));
+        vm.guest = Optional.of(new GuestMemory(Math.max(before, vm.replication.primaryBoots) + 1, now()));
         vm.features = vm.resources("Msvm_ProcessorSettingData").stream()
                         .anyMatch(each -> each.truth("LimitProcessorFeatures"))
                 ? shape.features() & Compatibility.BASELINE
@@ -386,6 +390,9 @@ public final class EmulatedHost implements Repository, Methods {
             jobs.forgetAll();
             vms.values().removeIf(each -> each.isPlanned);
             for (Vm vm : vms.values()) {
+                if (vm.state.isInMemory()) {
+                    vm.replication.crash();
+                }
                 boolean isSaved = vm.state == EnabledState.SAVED;
                 vm.guest = isSaved ? vm.guest : Optional.empty();
                 vm.operation = 0;

@@ -53,6 +53,7 @@ final class HostObjects {
                         .toList());
         virtualization.put(DiskMerging.SETTINGS, host.merging::objects);
         virtualization.put(ReferencePointMethods.POINT, new ReferencePointMethods(host)::objects);
+        new ReplicationObjects(host).addTo(virtualization);
         services.addTo(virtualization);
         associations.addTo(virtualization);
     }

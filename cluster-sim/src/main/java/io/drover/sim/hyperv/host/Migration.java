@@ -272,7 +272,7 @@ final class Migration {
         arrived.stateSince = vm.stateSince;
         arrived.features = vm.features;
         arrived.isLocked = vm.isLocked;
-        arrived.replicationMode = vm.replicationMode;
+        arrived.replication = vm.replication;
         arrived.guest = isDouble ? vm.guest.map(GuestMemory::copy) : vm.guest;
         arrived.processId = vm.state.isInMemory() ? target.newProcess() : 0;
         arrived.settings.with("IsSaved", vm.state == EnabledState.SAVED);

@@ -13,17 +13,14 @@ import java.util.Optional;
  * refuses. Thread-safe.
  */
 public final class OtherHands {
-    static final long REPLICA = 2;
 
-    private static final long PRIMARY = 1;
-    private static final long TEST_REPLICA = 3;
     private static final long RECOVER_NOTHING = 2;
 
     /** A second registration of a VM, with files of its own. */
     public enum Copy {
         /** It has the same GUID, and can be started. */
         RESTORED,
-        /** It has the same GUID, and refuses to start. */
+        /** It has the same GUID, and refuses to start until it is failed over to. */
         REPLICA,
         /** It has a new GUID, and another name. */
         TEST_REPLICA
@@ -135,9 +132,10 @@ public final class OtherHands {
             String id = isTest ? VmForms.newGuid() : vm.id();
             String name = isTest ? vm.name() + " - Test" : vm.name();
             Vm copy = target.create(new VmTemplate(id, name, vm.memory(), (int) vm.processors(), folder, "", true));
-            if (kind != Copy.RESTORED) {
-                vm.replicationMode = PRIMARY;
-                copy.replicationMode = isTest ? TEST_REPLICA : REPLICA;
+            if (isTest) {
+                copy.replication.mode = Relationship.TEST_REPLICA;
+            } else if (kind == Copy.REPLICA) {
+                new EmulatedReplication(host, vm).enable(target, copy);
             }
             return copy;
         }

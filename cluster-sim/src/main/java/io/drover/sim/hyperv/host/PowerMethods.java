@@ -48,7 +48,7 @@ final class PowerMethods {
         if (isBusy || host.misbehaviours().has(Misbehaviour.INVALID_STATE)) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
-        if ((VmObjects.isStorageGone(host, vm) || vm.replicationMode == OtherHands.REPLICA) && requested != 3) {
+        if ((VmObjects.isStorageGone(host, vm) || vm.replication.refusesStart()) && requested != 3) {
             return MethodResult.of(ReturnCode.INVALID_STATE);
         }
         if (VmObjects.showsAs(host, vm, Misbehaviour.MISSING_DEFINITION_SAVED)

@@ -38,6 +38,7 @@ final class SummaryInformation {
         CODES.put(112L, "MemoryAvailable");
         CODES.put(113L, "AvailableMemoryBuffer");
         CODES.put(114L, "ReplicationMode");
+        CODES.put(115L, "ReplicationState");
         CODES.put(117L, "ApplicationHealth");
         CODES.put(120L, "SwapFilesInUse");
         CODES.put(123L, "MemorySpansPhysicalNumaNodes");
@@ -93,7 +94,8 @@ final class SummaryInformation {
                 .with("HealthState", VmObjects.healthState(host, vm))
                 .with("OperationalStatus", VmObjects.operationalStatus(host, vm))
                 .with("StatusDescriptions", List.of(VmObjects.statusText(host, vm)))
-                .with("ReplicationMode", vm.replicationMode)
+                .with("ReplicationMode", vm.replication.mode)
+                .with("ReplicationState", vm.replication.state)
                 .with("SwapFilesInUse", false)
                 .with("MemorySpansPhysicalNumaNodes", false)
                 .with("UpTime", uptime(vm).toMillis());

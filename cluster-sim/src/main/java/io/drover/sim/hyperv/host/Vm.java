@@ -57,8 +57,7 @@ public final class Vm {
     /** Whether its configuration says that it is a role of a Windows cluster. */
     boolean isMarkedClustered;
 
-    /** 0 for none, 1 for a primary, 2 for a replica and 3 for a test of one. */
-    long replicationMode;
+    Relationship replication = new Relationship();
 
     /** Since when its storage has not answered. */
     Optional<Instant> stalledSince = Optional.empty();

@@ -24,6 +24,7 @@ public final class Advice {
         return Stream.of(
                         onWitness(view),
                         onLease(view.settings().lease()),
+                        new Replications(view).advice(),
                         onFaults(view),
                         onSpareRoom(view),
                         onWindow(view),

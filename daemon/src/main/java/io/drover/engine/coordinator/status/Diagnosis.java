@@ -58,6 +58,7 @@ public record Diagnosis(
             }
         }
         view.nodes().values().forEach(node -> problems.addAll(VmProblems.ofRegistrations(node, view)));
+        problems.addAll(new Replications(view).problems());
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
         view.nodes()
                 .values()

@@ -54,8 +54,12 @@ final class ReportGist {
     }
 
     private static AbilityReport of(AbilityReport said) {
-        // No decision depends on the facts for estimates.
-        HostAbilities host = said.host().withFailover(FailoverFacts.UNKNOWN);
+        // No decision depends on the facts for estimates, or on replication.
+        HostAbilities host = said.host()
+                .with()
+                .failover(FailoverFacts.UNKNOWN)
+                .replications(Map.of())
+                .build();
         if (host.shares().isEmpty() && host.localFolder().isEmpty()) {
             return said.withHost(host);
         }

@@ -1,0 +1,29 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.model.Replication;
+import io.drover.model.ReplicationFindingKind;
+import io.drover.model.ReplicationHealth;
+import java.util.Comparator;
+import java.util.List;
+
+/**
+ * The state of one VM's replication, and what is wrong with it.
+ *
+ * @param findings sorted, the worst first
+ */
+public record ReplicationAssessment(Replication facts, List<Finding> findings) {
+    /** One thing that is wrong, and what to do about it. */
+    public record Finding(ReplicationFindingKind kind, String text, String remedy) {}
+
+    public ReplicationAssessment {
+        findings = findings.stream()
+                .sorted(Comparator.comparing(finding -> finding.kind().health(), Comparator.reverseOrder()))
+                .toList();
+    }
+
+    public ReplicationHealth health() {
+        return findings.isEmpty()
+                ? ReplicationHealth.OK
+                : findings.get(0).kind().health();
+    }
+}

@@ -1,0 +1,117 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.status.ReplicationAssessment.Finding;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Fault;
+import io.drover.model.FaultCatalog;
+import io.drover.model.GuestState;
+import io.drover.model.Replication;
+import io.drover.model.ReplicationFindingKind;
+import io.drover.model.ReplicationHealth;
+import io.drover.model.ReplicationRole;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.text.Summaries;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** Assesses Hyper-V Replica for the VMs of a view, from the reports of the hosts on both sides. Pure. */
+public final class Replications {
+    private final ClusterView view;
+    private final Map<String, List<Side>> byGuid = new HashMap<>();
+
+    /** One copy of a VM, and the node that has reported it. */
+    record Side(NodeView node, Replication copy) {}
+
+    public Replications(ClusterView view) {
+        this.view = view;
+        for (NodeView node : view.nodes().values()) {
+            node.abilities()
+                    .replications()
+                    .forEach((guid, copy) -> byGuid.computeIfAbsent(guid, unused -> new ArrayList<>())
+                            .add(new Side(node, copy)));
+        }
+    }
+
+    /** Returns empty unless the VM's host reports replication, or another host a replica. */
+    public Optional<ReplicationAssessment> of(VmRecord vm) {
+        List<Side> sides =
+                byGuid.isEmpty() ? null : byGuid.get(vm.spec().hypervisorId().toUpperCase(Locale.ROOT));
+        if (sides == null) {
+            return Optional.empty();
+        }
+        Optional<NodeView> owner = vm.phase().node().flatMap(view::node);
+        Predicate<Side> isOwn =
+                side -> vm.phase().node().equals(Optional.of(side.node().id()));
+        Optional<Side> own = sides.stream().filter(isOwn).findFirst();
+        // With extended replication there are two replicas, and the one with the newer copy counts.
+        Optional<Side> replica = sides.stream()
+                .filter(isOwn.negate())
+                .filter(side -> side.copy().role().isReplica() && isHeard(side.node()))
+                .min(Comparator.comparing((Side side) -> side.copy().role() != ReplicationRole.PROMOTED)
+                        .thenComparing(side -> side.copy().age().orElse(ChronoUnit.FOREVER.getDuration())));
+        boolean isRunning = owner.filter(this::isHeard)
+                .flatMap(node -> node.guest(vm.id()))
+                .filter(guest -> guest.state() == GuestState.RUNNING)
+                .isPresent();
+        ReplicationChecks checks = new ReplicationChecks(vm.spec(), isRunning);
+        if (own.isPresent() && isHeard(own.get().node())) {
+            return Optional.of(new ReplicationAssessment(own.get().copy(), checks.of(own.get(), replica)));
+        }
+        // The age of the replica matters most when the primary's host has died.
+        ReplicationRole role = own.map(side -> side.copy().role()).orElse(ReplicationRole.UNKNOWN);
+        return replica.map(side -> side.copy()
+                        .outdated()
+                        .withRole(role)
+                        .withPeer(side.node().abilities().computer())
+                        .withAge(side.copy().age()))
+                .or(() -> own.map(side -> side.copy().outdated()))
+                .map(facts -> new ReplicationAssessment(facts, checks.withoutOwner(replica)));
+    }
+
+    private boolean isHeard(NodeView node) {
+        return NodeStates.isHeard(node, view.now());
+    }
+
+    /** A missing report is no problem here: it is brief after a move, and a silent host is a problem of its own. */
+    List<Fault> problems() {
+        List<Fault> problems = new ArrayList<>();
+        worstFindings().forEach((vm, worst) -> {
+            if (worst.kind().health() == ReplicationHealth.FAILING) {
+                problems.add(FaultCatalog.replicationFailing(vm, worst.text(), worst.remedy()));
+            } else if (worst.kind() == ReplicationFindingKind.UNREADABLE) {
+                problems.add(FaultCatalog.replicationUnknown(vm, worst.text(), worst.remedy()));
+            }
+        });
+        return problems;
+    }
+
+    /** Warnings do not lower the cluster's health, because an excluded disk or a disconnected replica may be intended. */
+    Optional<String> advice() {
+        Map<VmId, Finding> warnings = worstFindings();
+        warnings.values().removeIf(worst -> worst.kind().health() != ReplicationHealth.WARNING);
+        return warnings.values().stream()
+                .findFirst()
+                .map(first -> "the replication of " + Summaries.names(warnings.keySet()) + " has warnings, such as: "
+                        + first.text() + "; see: drover validate");
+    }
+
+    private Map<VmId, Finding> worstFindings() {
+        Map<VmId, Finding> worst = new TreeMap<>();
+        for (VmRecord vm : view.vms().values()) {
+            of(vm).flatMap(found -> found.findings().stream().findFirst())
+                    .ifPresent(finding -> worst.put(vm.id(), finding));
+        }
+        return worst;
+    }
+}

@@ -1,0 +1,161 @@
+package io.drover.engine.coordinator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.codec.TraitsCodec;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Care;
+import io.drover.model.Fault;
+import io.drover.model.HostAbilities;
+import io.drover.model.Need;
+import io.drover.model.NodeId;
+import io.drover.model.Replication;
+import io.drover.model.ReplicationHealth;
+import io.drover.model.ReplicationRole;
+import io.drover.model.ReplicationState;
+import io.drover.model.Tie;
+import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+class ReplicationsTest {
+    private static final Need KEY = new Need(Need.Kind.GUARDIAN, List.of("key"));
+    private static final Replication PRIMARY = new Replication(
+            ReplicationRole.PRIMARY,
+            ReplicationState.REPLICATING,
+            "hv2.example",
+            Duration.ofMinutes(5),
+            Optional.of(Duration.ofMinutes(1)),
+            List.of(),
+            List.of(100L),
+            List.of(),
+            true);
+    private static final Replication STANDBY =
+            PRIMARY.withRole(ReplicationRole.STANDBY).withPeer("hv1.example");
+    private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));
+    private static final VmSpec VM = Specs.of("db", 4)
+            .knownAs("guid", "D:\\db.vmcx")
+            .withCare(Care.WATCHED)
+            .withTraits(new VmTraits("hv1", 0, List.of(Tie.LOCAL_FILES), List.of(KEY), 0));
+
+    private final ClusterModel cluster =
+            ClusterModel.of(3).host("hv3", 2).running(VM, "hv1").ticks(2);
+
+    private void reports(String host, Replication copy) {
+        HostAbilities sent = HostAbilities.UNKNOWN
+                .withComputer(host)
+                .withOffers(Map.of(KEY.kind(), Set.of(host.equals("hv3") ? "other" : "key")))
+                .withReplications(Map.of("GUID", copy));
+        cluster.host(host).offers(TraitsCodec.fromProto(TraitsCodec.toProto(sent)));
+        cluster.ticks(1);
+    }
+
+    private ReplicationAssessment assessment() {
+        return new Replications(cluster.view()).of(cluster.vm("db")).orElseThrow();
+    }
+
+    private List<String> findings() {
+        return assessment().findings().stream().map(each -> each.kind().label()).toList();
+    }
+
+    private List<String> problems() {
+        return Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty()).problems().stream()
+                .map(Fault::key)
+                .toList();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"30, 300", "300, 900", "900, 2700"})
+    void aCopyIsOverdueAfterThreeIntervalsButNotBeforeFiveMinutes(long interval, long limit) {
+        Replication copy = PRIMARY.withInterval(Duration.ofSeconds(interval));
+        reports("hv2", STANDBY);
+        reports("hv1", copy.withAge(Optional.of(Duration.ofSeconds(limit))));
+        assertThat(assessment().health()).isEqualTo(ReplicationHealth.OK);
+        assertThat(problems()).isEmpty();
+
+        reports("hv1", copy.withAge(Optional.of(Duration.ofSeconds(limit + 1))));
+        assertThat(problems()).containsExactly("replication_failing/db");
+    }
+
+    @Test
+    void theCopyOfAVmThatIsOffIsNotOverdue() {
+        NodeView host = cluster.view().node(new NodeId("hv1")).orElseThrow();
+        assertThat(new ReplicationChecks(VM, false)
+                        .of(new Replications.Side(host, PRIMARY.withAge(OLD)), Optional.empty()))
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @EnumSource(
+            mode = EnumSource.Mode.EXCLUDE,
+            names = {"REPLICATING", "IN_TRANSITION", "UNKNOWN"})
+    void aStateThatSendsNoChangesIsAProblemAtOnce(ReplicationState state) {
+        reports("hv1", PRIMARY.withState(state));
+        assertThat(problems()).containsExactly("replication_failing/db");
+    }
+
+    @Test
+    void anUnknownStateOrAgeIsNeverHealthy() {
+        for (Replication copy : List.of(PRIMARY.outdated(), PRIMARY.withAge(Optional.empty()))) {
+            reports("hv1", copy);
+            assertThat(findings()).containsExactly("unreadable");
+            assertThat(problems()).containsExactly("replication_unknown/db");
+        }
+    }
+
+    @Test
+    void theReplicaGivesTheAgeWhenThePrimaryIsSilent() {
+        reports("hv1", PRIMARY);
+        cluster.host("hv1").powerOff();
+        cluster.ticks(30);
+        assertThat(assessment().facts()).isEqualTo(PRIMARY.outdated());
+
+        reports("hv2", STANDBY.withAge(OLD));
+        assertThat(assessment().health()).isEqualTo(ReplicationHealth.UNKNOWN);
+        assertThat(assessment().facts()).returns(OLD, Replication::age).returns("hv2", Replication::peer);
+    }
+
+    @Test
+    void aReplicaThatItsPrimaryHasForgottenBecomesOverdue() {
+        assertThat(new Replications(cluster.view()).of(cluster.vm("db"))).isEmpty();
+        reports("hv2", STANDBY);
+        assertThat(findings()).containsExactly("unreported");
+        assertThat(problems()).isEmpty();
+
+        reports("hv2", STANDBY.withAge(OLD));
+        assertThat(problems()).containsExactly("replication_failing/db");
+    }
+
+    @Test
+    void noResynchronizationIsAdvisedOverAPromotedReplica() {
+        reports("hv1", PRIMARY.withState(ReplicationState.RESYNC_REQUIRED));
+        reports("hv2", STANDBY.withRole(ReplicationRole.PROMOTED));
+        assertThat(findings()).containsExactly("not_reversed");
+    }
+
+    @Test
+    void whatWouldHinderAFailoverToTheReplicaIsAdvice() {
+        reports(
+                "hv1",
+                PRIMARY.withExcludedDisks(List.of("swap.vhdx"))
+                        .withIsReplicaServer(false)
+                        .withSwitches(List.of("LAN")));
+        reports("hv3", STANDBY.withDiskSizes(List.of(50L)));
+
+        assertThat(findings())
+                .containsExactly(
+                        "disk_excluded", "not_reversible", "disk_sizes_differ", "no_switch", "no_memory", "unmet_need");
+        assertThat(problems()).isEmpty();
+        assertThat(Advice.of(cluster.view())).anyMatch(advice -> advice.contains("swap.vhdx"));
+    }
+}
