@@ -59,6 +59,7 @@ public final class Packager {
             "drover|grpc|gson|jna|metrics|netty|perfmark|picocli|prometheus|proto-google|snakeyaml", List.of("LICENSE"),
             "grpc-netty|netty", List.of("deploy/licenses/netty.txt", "deploy/licenses/netty-parts.txt"),
             "asn-one|smbj", List.of("LICENSE"),
+            "drover", List.of("deploy/licenses/unicode-cldr.txt"),
             "dcerpc", List.of("deploy/licenses/dcerpc.txt"),
             "mbassador", List.of("deploy/licenses/mbassador.txt"),
             "logback", List.of("deploy/licenses/logback.txt"),

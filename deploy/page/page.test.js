@@ -182,6 +182,11 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await shows("[aria-labelledby=uptime] tbody", "100 %");
   await page.locator("drover-graph canvas").nth(1).waitFor();
   await inspect("vm");
+  await drover("config", "set", "shutdownTimeout=10s");
+  await button("Restart vm1").click();
+  await confirm("Restart");
+  await shows("main", "restart completed");
+  await drover("config", "set", "shutdownTimeout=");
   await button("Stop vm1").click();
   await page.getByLabel("Turn it off").check();
   await confirm("Stop");
@@ -289,6 +294,18 @@ test("a night is begun on the page, and goes on without it", async () => {
   await drover("config", "set", "maintenance.window=");
 });
 
+test("typed times are confirmed, and a past one is refused", async () => {
+  await open("Operations");
+  await button("Start a maintenance run").click();
+  await field("Add to Hosts, in this order").selectOption("node2");
+  await field("Begin at").fill("yesterday 2am");
+  await shows("dialog .refusal", "has passed");
+  await field("Begin at").fill("sat 10pm");
+  await field("Begin no host after").fill("4:00");
+  await shows("dialog .preview", /from Sat.* 22:00 .*after Sun.* 04:00 /);
+  await page.keyboard.press("Escape");
+});
+
 test("a Patch Tuesday window is set and edited", async () => {
   const form = () =>
     Promise.all(
@@ -323,6 +340,12 @@ test("a Patch Tuesday window is set and edited", async () => {
   await shows("[aria-labelledby=maintenance]", "Last Sunday");
   await button("Set the window").click();
   assert.deepEqual(await form(), ["sun", "last", "0", "02:00", "04:30", "CET"]);
+  await page.keyboard.press("Escape");
+
+  await drover("config", "set", "maintenance.window=Mondays and Wednesdays 11pm-24:00 W. Europe Standard Time");
+  await shows("[aria-labelledby=maintenance]", "mon,wed");
+  await button("Set the window").click();
+  assert.deepEqual(await form(), ["mon,wed", "", "0", "23:00", "00:00", "Europe/Berlin"]);
   await field("How often").selectOption("Never");
   await confirm("Set");
   await drover("vm", "set", "vm3", "possibleOwners=");

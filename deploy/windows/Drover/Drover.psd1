@@ -38,6 +38,7 @@
         'Remove-DroverRack'
         'Remove-DroverRule'
         'Remove-DroverVM'
+        'Restart-DroverVM'
         'Resume-DroverMaintenance'
         'Resume-DroverNode'
         'Set-DroverCluster'

@@ -50,7 +50,7 @@ function Suspend-DroverNode {
         [switch] $Wait,
         [switch] $LeaveOthers,
         [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable = 'Fail',
-        [timespan] $Deadline
+        [ValidateNotNullOrEmpty()] [object] $Deadline
     )
 
     begin {
@@ -64,7 +64,7 @@ function Suspend-DroverNode {
             $request = @{ node = $each; target = $TargetNode; force = $ForceDrain.IsPresent }
             if ($LeaveOthers) { $request.leaveOthers = $LeaveOthers.IsPresent }
             if ($Immovable -ne 'Fail') { $request.immovable = $Immovable }
-            if ($PSBoundParameters.ContainsKey('Deadline')) { $request.deadline = $Deadline.TotalSeconds }
+            if ($PSBoundParameters.ContainsKey('Deadline')) { $request.deadline = Resolve-Duration -Caller $PSCmdlet -Value $Deadline }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'drain' -Method 'DrainNode' -Request $request -Reason $Reason -Wait $Wait
         }
     }
@@ -188,6 +188,38 @@ function Start-DroverVM {
         foreach ($each in $Name) {
             $request = @{ vm = $each }
             Invoke-Change -Caller $PSCmdlet -Target $each -Action 'start' -Method 'StartVm' -Request $request -Reason $Reason -Wait (-not $NoWait)
+        }
+    }
+}
+
+function Restart-DroverVM {
+    <#
+    .SYNOPSIS
+    Shuts running VMs down and starts them again. The cluster finishes a restart even if this command is interrupted.
+
+    .PARAMETER Name
+    The VMs, also from the pipeline.
+
+    .PARAMETER Reason
+    Why, for the history.
+
+    .PARAMETER NoWait
+    Returns the operation at once instead of waiting for its end.
+
+    .EXAMPLE
+    Restart-DroverVM web1
+    #>
+    [CmdletBinding(SupportsShouldProcess)]
+    [OutputType('Drover.Operation')]
+    param(
+        [Parameter(Mandatory, Position = 0, ValueFromPipeline, ValueFromPipelineByPropertyName)] [string[]] $Name,
+        [string] $Reason,
+        [switch] $NoWait
+    )
+
+    process {
+        foreach ($each in $Name) {
+            Invoke-Change -Caller $PSCmdlet -Target $each -Action 'restart' -Method 'RestartVm' -Request @{ vm = $each } -Reason $Reason -Wait (-not $NoWait)
         }
     }
 }

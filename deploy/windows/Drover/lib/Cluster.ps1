@@ -29,10 +29,10 @@ function Get-DroverIncident {
     [CmdletBinding()]
     [OutputType('Drover.Incident')]
     param(
-        [datetime] $Before
+        [ValidateNotNullOrEmpty()] [object] $Before
     )
 
-    $request = if ($Before) { @{ until = $Before.ToUniversalTime().ToString('o') } } else { @{} }
+    $request = if ($Before) { @{ until = Resolve-Time -Caller $PSCmdlet -Value $Before } } else { @{} }
     foreach ($incident in (Invoke-Query -Caller $PSCmdlet -Method 'GetIncident' -Request $request).incident) {
         ConvertTo-DroverObject -Message $incident -Type 'Incident'
     }
@@ -56,11 +56,11 @@ function Get-DroverAvailability {
     [OutputType('Drover.Availability')]
     param(
         [Parameter(Position = 0)] [string[]] $Name = @(),
-        [datetime] $After
+        [ValidateNotNullOrEmpty()] [object] $After
     )
 
     $request = @{ vms = $Name; skip = 0 }
-    if ($After) { $request.since = $After.ToUniversalTime().ToString('o') }
+    if ($After) { $request.since = Resolve-Time -Caller $PSCmdlet -Value $After }
     do {
         $answer = Invoke-Query -Caller $PSCmdlet -Method 'GetAvailability' -Request $request
         $vms = @($answer | ForEach-Object { $_.vms })
@@ -85,11 +85,11 @@ function Disable-DroverFailover {
     #>
     [CmdletBinding(SupportsShouldProcess)]
     param(
-        [timespan] $For,
+        [ValidateNotNullOrEmpty()] [object] $For,
         [string] $Reason
     )
 
-    $request = if ($For) { @{ length = $For.TotalSeconds } } else { @{} }
+    $request = if ($null -ne $For) { @{ length = Resolve-Duration -Caller $PSCmdlet -Value $For } } else { @{} }
     Invoke-Change -Caller $PSCmdlet -Target 'the cluster' -Action 'disarm' -Method 'Disarm' -Request $request -Reason $Reason
 }
 
@@ -276,10 +276,10 @@ function Start-DroverMaintenance {
     The hosts, in this order. By default, all that are up.
 
     .PARAMETER At
-    When to begin. By default, now.
+    When to begin: a DateTime, or text such as 2am or 'sat 02:00', which means the next one. By default, now.
 
     .PARAMETER Until
-    No host is begun after this time.
+    No host is begun after this time, such as 06:00, or 4h after the start.
 
     .PARAMETER LeaveOthers
     Reboots a host under VMs that are only watched, or are not in the cluster.
@@ -303,21 +303,21 @@ function Start-DroverMaintenance {
     [CmdletBinding(SupportsShouldProcess)]
     param(
         [string[]] $Node = @(),
-        [datetime] $At,
-        [datetime] $Until,
+        [ValidateNotNullOrEmpty()] [object] $At,
+        [ValidateNotNullOrEmpty()] [object] $Until,
         [switch] $LeaveOthers,
         [ValidateSet('Fail', 'Run', 'Save', 'ShutDown')] [string] $Immovable,
         [ValidateRange(0, 1000)] [int] $MaxFailures = 0,
-        [timespan] $Limit,
+        [ValidateNotNullOrEmpty()] [object] $Limit,
         [string] $Reason
     )
 
     $request = @{ nodes = $Node; maxFailures = $MaxFailures }
-    if ($At) { $request.at = $At.ToUniversalTime().ToString('o') }
-    if ($Until) { $request.until = $Until.ToUniversalTime().ToString('o') }
+    if ($null -ne $At) { $request.at = Resolve-Time -Caller $PSCmdlet -Value $At -Kind 'Future' }
+    if ($null -ne $Until) { $request.until = Resolve-Time -Caller $PSCmdlet -Value $Until -Kind 'Future' -After $request.at }
     if ($LeaveOthers) { $request.leaveOthers = $true }
     if ($Immovable) { $request.immovable = $Immovable }
-    if ($PSBoundParameters.ContainsKey('Limit')) { $request.limit = $Limit.TotalSeconds }
+    if ($PSBoundParameters.ContainsKey('Limit')) { $request.limit = Resolve-Duration -Caller $PSCmdlet -Value $Limit }
     Invoke-Change -Caller $PSCmdlet -Target 'a maintenance run' -Action 'start' -Method 'StartMaintenance' -Request $request -Reason $Reason
 }
 

@@ -127,7 +127,7 @@ function ConvertTo-Failure {
         return (New-Failure -Message "HTTP status $($Answer.Status): $($Answer.Text)" -Kind 'Failed')
     }
     $problem = ConvertFrom-Json -InputObject $Answer.Text
-    $lines = @("$($problem.what): $($problem.why)")
+    $lines = @(ConvertTo-LocalText -Text "$($problem.what): $($problem.why)")
     foreach ($remedy in $problem.remedies) {
         $lines += "To do: $remedy"
     }

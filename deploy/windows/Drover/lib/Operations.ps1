@@ -23,7 +23,7 @@ function Invoke-Change {
             Write-Warning -Message (ConvertTo-Harmless -Text "$($blocked.vm) cannot move: $($blocked.reason). $($blocked.remedy)")
         }
         foreach ($text in (@($answer.effects) + @($answer.notes) | Where-Object { $_ })) {
-            Write-Information -MessageData (ConvertTo-Harmless -Text $text) -InformationAction 'Continue'
+            Write-Information -MessageData (ConvertTo-Harmless -Text (ConvertTo-LocalText -Text $text)) -InformationAction 'Continue'
         }
         if (-not $isReal) {
             foreach ($objection in $answer.report.objections) {

@@ -224,14 +224,14 @@ function Get-DroverEvent {
         [Parameter(Position = 0)] [ValidateRange(1, 10000)] [int] $Newest = 100,
         [string] $VM,
         [string] $Node,
-        [datetime] $After,
+        [ValidateNotNullOrEmpty()] [object] $After,
         [ValidateSet('Info', 'Warning', 'Error')] [string] $Severity,
         [string] $Search
     )
 
     $request = @{ limit = $Newest; vm = $VM; node = $Node }
     if ($After) {
-        $request.since = $After.ToUniversalTime().ToString('o')
+        $request.since = Resolve-Time -Caller $PSCmdlet -Value $After
     }
     if ($Severity) {
         $request.leastSeverity = @{ Info = 'Info'; Warning = 'Warning'; Error = 'Error' }[$Severity]

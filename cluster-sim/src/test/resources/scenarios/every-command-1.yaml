@@ -21,6 +21,7 @@ timeline:
   - {at: 140s, stop: {vm: web, off: true}}
   - {at: 150s, start: {vm: web}}
   - {at: 160s, balance: {}}
+  - {at: 170s, restartVm: {vm: web}}
   - {at: 180s, evacuate: {node: node2}}
   - {at: 210s, drain: {node: node1}}
   - {at: 240s, resume: {node: node1, failback: none}}

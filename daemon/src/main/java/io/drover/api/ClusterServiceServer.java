@@ -41,6 +41,7 @@ import io.grpc.stub.ServerCalls;
 import io.grpc.stub.ServerCalls.UnaryMethod;
 import io.grpc.stub.StreamObserver;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
@@ -61,7 +62,7 @@ public final class ClusterServiceServer implements BindableService {
     private final ServerServiceDefinition.Builder service =
             ServerServiceDefinition.builder(ClusterServiceGrpc.getServiceDescriptor());
 
-    public ClusterServiceServer(ClusterAccess cluster, EventFeed events) {
+    public ClusterServiceServer(ClusterAccess cluster, EventFeed events, InstantSource clock) {
         this.cluster = cluster;
         coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
         VmDiscovery discovery = new VmDiscovery(cluster);
@@ -86,6 +87,9 @@ public final class ClusterServiceServer implements BindableService {
                 .filter(method -> !unary.containsKey(method))
                 .forEach(this::decide);
         addQueries();
+        add(
+                ClusterServiceGrpc.getParseTimeMethod(),
+                (request, out) -> Observers.answer(TimeQuery.answer(request, clock.instant()), out));
         add(ClusterServiceGrpc.getGetStatusMethod(), this::status);
         add(ClusterServiceGrpc.getListEventsMethod(), (request, out) -> {
             Paging paging = new Paging(request.getPageSize(), request.getPageToken());

@@ -95,6 +95,9 @@ public final class RequestCodec {
         reader(ClusterServiceGrpc.getRemoveVmMethod(), RequestCodec::remove);
         reader(ClusterServiceGrpc.getStartVmMethod(), RequestCodec::start);
         reader(ClusterServiceGrpc.getStopVmMethod(), RequestCodec::stop);
+        reader(
+                ClusterServiceGrpc.getRestartVmMethod(),
+                message -> new Request.RestartVm(context(message.getContext()), new VmId(message.getVm())));
         reader(ClusterServiceGrpc.getCancelVmMethod(), RequestCodec::cancel);
         reader(ClusterServiceGrpc.getCancelOperationMethod(), RequestCodec::cancel);
         reader(ClusterServiceGrpc.getFenceNodeMethod(), RequestCodec::fence);
@@ -317,7 +320,8 @@ public final class RequestCodec {
         return new Request.Configure(
                 context(message.getContext()),
                 settings -> settings.withRules(replaced(settings.rules(), rule)),
-                "rule " + rule.name() + ": " + rule.text());
+                "rule " + rule.name() + ": " + rule.text(),
+                "drover rules list");
     }
 
     private static List<AffinityRule> replaced(List<AffinityRule> rules, AffinityRule rule) {
@@ -340,7 +344,8 @@ public final class RequestCodec {
                             .filter(rule -> !rule.name().equals(found))
                             .toList());
                 },
-                "rule " + name + " is removed");
+                "rule " + name + " is removed",
+                "drover rules list");
     }
 
     private static Request setRack(SetRackRequest message) {
@@ -366,7 +371,8 @@ public final class RequestCodec {
                 context(context),
                 settings -> settings.withPlacement(settings.placement()
                         .withRacks(change.apply(settings.placement().racks()))),
-                what);
+                what,
+                "drover rack list");
     }
 
     private static String existing(String kind, String name, List<String> known) {
@@ -396,7 +402,7 @@ public final class RequestCodec {
                 message.hasLimit() ? deadline("maintenance", message.getLimit()) : Optional.empty());
     }
 
-    private static Instant moment(String what, Timestamp time) {
+    static Instant moment(String what, Timestamp time) {
         if (!Times.isValid(time)) {
             throw new IllegalArgumentException(what + ": it is no time (expected: one before the year 10000)");
         }

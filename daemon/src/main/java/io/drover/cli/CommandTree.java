@@ -35,13 +35,25 @@ final class CommandTree {
                         .addSubcommand(name, new CommandLine(command));
             }
         }
-        return group;
+        return complete(group);
+    }
+
+    /** The web UI calls nodes hosts, so their commands are available under both words. */
+    private static CommandLine complete(Object group) {
+        CommandLine parser = new CommandLine(group);
+        if (group instanceof HostCommand) {
+            for (Class<?> command :
+                    NodeCommand.class.getAnnotation(Command.class).subcommands()) {
+                parser.addSubcommand(new CommandLine(command));
+            }
+        }
+        return parser;
     }
 
     /** Builds a parser for all commands. */
     static CommandLine whole(Drover program) {
         CommandLine root = new CommandLine(program);
-        commands().forEach((name, command) -> root.addSubcommand(name, command.get()));
+        commands().forEach((name, command) -> root.addSubcommand(name, complete(command.get())));
         return root;
     }
 

@@ -13,6 +13,7 @@ import io.drover.cli.shell.ProcessText;
 import io.drover.cli.shell.Sizes;
 import io.drover.cli.shell.Surroundings;
 import io.drover.model.text.SizeText;
+import io.drover.model.text.TimeText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
 import java.time.Duration;
@@ -170,8 +171,15 @@ public final class Drover {
 
     /** Prints a message for the operator to standard error. */
     void note(String text) {
-        surroundings.err().println(Printer.harmless(text, colours()));
+        surroundings.err().println(Printer.harmless(TimeText.localize(text, surroundings.zone()), colours()));
         surroundings.err().flush();
+    }
+
+    /** Rewrites the times in the cluster's messages for the operator. */
+    List<String> inLocalTime(List<String> lines) {
+        return lines.stream()
+                .map(line -> TimeText.localize(line, surroundings.zone()))
+                .toList();
     }
 
     void warn(String text) {
@@ -225,12 +233,18 @@ public final class Drover {
             return complain(cause);
         }
         CommandLine at = e.getCommandLine();
-        if (!(at.getCommandSpec().userObject() instanceof Callable)) {
+        boolean isGroup = !(at.getCommandSpec().userObject() instanceof Callable);
+        boolean isMistyped = e instanceof CommandLine.UnmatchedArgumentException;
+        if (isGroup && !isMistyped) {
             note(at.getUsageMessage());
         }
         StringBuilder text = new StringBuilder("drover: ").append(e.getMessage());
         for (String suggestion : suggestions(e)) {
             text.append("\n  to do: did you mean '").append(suggestion).append("'?");
+        }
+        if (isGroup && isMistyped && suggestions(e).isEmpty()) {
+            text.append("\n  to do: choose one of ")
+                    .append(String.join(", ", at.getSubcommands().keySet()));
         }
         text.append("\n  help:  ").append(at.getCommandSpec().qualifiedName()).append(" --help");
         note(text.toString());

@@ -32,7 +32,10 @@ import picocli.CommandLine.Option;
 /** {@code drover host}. */
 @Command(
         name = "host",
-        description = "Sets Hyper-V hosts up for live migration, checks them, and rehearses failovers.",
+        description = {
+            "Sets Hyper-V hosts up for live migration, checks them, and rehearses failovers.",
+            "Every 'drover node' command also works here, such as 'drover host list'."
+        },
         subcommands = {
             HostCommand.Settings.class,
             HostCommand.Setup.class,

@@ -15,6 +15,7 @@ import io.drover.proto.v1.StartMaintenanceRequest;
 import io.drover.proto.v1.StartMaintenanceResponse;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiFunction;
@@ -34,7 +35,7 @@ final class MaintenanceStartCommand extends WriteCommand {
     @Option(
             names = "--at",
             paramLabel = "TIME",
-            description = "When to begin, such as 02:00 or '2027-01-09 02:00'. Default: now.")
+            description = "When to begin, such as 2am, 'sat 02:00' or '2027-01-09 02:00 UTC'. Default: now.")
     private String at = "";
 
     @Option(
@@ -100,9 +101,12 @@ final class MaintenanceStartCommand extends WriteCommand {
         StartMaintenanceRequest.Builder request =
                 StartMaintenanceRequest.newBuilder().setMaxFailures(maxFailures);
         Instant now = here.clock().instant();
-        PeriodOptions.ahead("--at", at, now.atZone(here.zone())).ifPresent(request::setAt);
-        Instant begin = request.hasAt() ? Times.fromProto(request.getAt()) : now;
-        PeriodOptions.ahead("--until", until, begin.atZone(here.zone())).ifPresent(request::setUntil);
+        ZonedDateTime local = now.atZone(here.zone());
+        Instant begin = PeriodOptions.ahead("--at", at, local, now).orElse(now);
+        if (begin.isAfter(now)) {
+            request.setAt(Times.toProto(begin));
+        }
+        PeriodOptions.ahead("--until", until, local, begin).map(Times::toProto).ifPresent(request::setUntil);
         if (!nodes.isEmpty()) {
             GetStatusResponse status = client.status();
             nodes.forEach(node -> request.addNodes(Lookup.node(status, node).getName()));

@@ -2,28 +2,22 @@ package io.drover.cli;
 
 import com.google.protobuf.Timestamp;
 import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
-import java.time.DateTimeException;
+import io.drover.model.text.TimeText;
 import java.time.Instant;
-import java.time.LocalDate;
-import java.time.LocalDateTime;
-import java.time.LocalTime;
-import java.time.OffsetDateTime;
 import java.time.ZonedDateTime;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import picocli.CommandLine.Option;
-import picocli.CommandLine.TypeConversionException;
 
 /** The options that choose a period. */
 final class PeriodOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description = "Only from then on: an age such as 2h, today's 14:30, a date, or '2026-03-01 14:30'.")
+            description =
+                    "Only from then on: an age such as 2h, today's 14:30, 'yesterday 10pm', a date, or '2026-03-01 14:30'.")
     private String since = "";
 
     @Option(names = "--until", paramLabel = "TIME", description = "Only before then, written as for --since.")
@@ -44,59 +38,31 @@ final class PeriodOptions {
         }
         if (from.filter(now.toInstant()::isBefore).isPresent()) {
             throw CommandException.of(
-                    ExitCode.USAGE,
-                    "--since " + since + " is in the future",
-                    "",
-                    "write an age such as 2h, or add the date");
+                    ExitCode.USAGE, "--since " + since + " is in the future", "", TimeText.PAST_FORMS);
         }
         from.map(PeriodOptions::toProto).ifPresent(first);
         to.map(PeriodOptions::toProto).ifPresent(last);
     }
 
     private static Optional<Instant> time(String option, String text, ZonedDateTime now) {
-        if (text.isEmpty()) {
-            return Optional.empty();
-        }
-        return time(option, text, now, false);
+        return parse(option, text, TimeText.PAST_FORMS, () -> TimeText.past(text, now));
     }
 
     /**
-     * Reads a time that is to come. A time of day is its next occurrence, and a duration counts from now.
+     * Reads a {@linkplain TimeText#future future time}; empty if the option is not given.
      *
      * @throws CommandException if it is malformed or past
      */
-    static Optional<Timestamp> ahead(String option, String text, ZonedDateTime now) {
-        Optional<Instant> time = text.isEmpty() ? Optional.empty() : time(option, text, now, true);
-        if (time.filter(now.toInstant()::isAfter).isPresent()) {
-            throw CommandException.of(ExitCode.USAGE, option + " " + text + " has passed", "", "write a later time");
-        }
-        return time.map(PeriodOptions::toProto);
+    static Optional<Instant> ahead(String option, String text, ZonedDateTime now, Instant after) {
+        return parse(option, text, TimeText.FUTURE_FORMS, () -> TimeText.future(text, now, after));
     }
 
-    private static Optional<Instant> time(String option, String text, ZonedDateTime now, boolean isAhead) {
-        String iso = text.strip().replace(' ', 'T');
-        List<Supplier<ZonedDateTime>> forms = List.of(
-                () -> {
-                    ZonedDateTime today = now.with(LocalTime.parse(iso.indexOf(':') == 1 ? "0" + iso : iso));
-                    return isAhead && !today.isAfter(now) ? today.plusDays(1) : today;
-                },
-                () -> LocalDate.parse(iso).atStartOfDay(now.getZone()),
-                () -> LocalDateTime.parse(iso).atZone(now.getZone()),
-                () -> OffsetDateTime.parse(iso).toZonedDateTime(),
-                () -> now.plus(new Durations().convert(text).multipliedBy(isAhead ? 1 : -1)));
-        for (Supplier<ZonedDateTime> form : forms) {
-            try {
-                return Optional.of(form.get().toInstant());
-            } catch (DateTimeException | TypeConversionException e) {
-                // The next form may fit.
-            }
+    private static Optional<Instant> parse(String option, String text, String remedy, Supplier<Instant> parser) {
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(parser.get());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(ExitCode.USAGE, option + ": " + e.getMessage(), "", remedy);
         }
-        throw CommandException.of(
-                ExitCode.USAGE,
-                option + ": '" + text + "' is not a time",
-                "",
-                (isAhead ? "write a delay such as 2h, the next 14:30" : "write an age such as 2h, today's 14:30")
-                        + ", a date such as 2026-03-01, or '2026-03-01 14:30'");
     }
 
     private static Timestamp toProto(Instant time) {

@@ -40,9 +40,11 @@ final class StatusCommand extends BaseCommand.Client {
         return watch == null ? once(client, program().printer()) : watch(client, watch);
     }
 
-    private static ExitCode once(ClusterClient client, Printer printer) {
+    private ExitCode once(ClusterClient client, Printer printer) {
         GetStatusResponse status = client.status();
-        printer.print(() -> ProtoJson.tree(status), () -> new StatusView(status, printer.colours()).lines());
+        printer.print(
+                () -> ProtoJson.tree(status),
+                () -> program().inLocalTime(new StatusView(status, printer.colours()).lines()));
         return verdict(status);
     }
 
@@ -60,7 +62,8 @@ final class StatusCommand extends BaseCommand.Client {
                     out.print(HOME_AND_CLEAR);
                 }
                 printer.printNext(
-                        () -> ProtoJson.tree(status), () -> new StatusView(status, printer.colours()).lines());
+                        () -> ProtoJson.tree(status),
+                        () -> program().inLocalTime(new StatusView(status, printer.colours()).lines()));
                 if (printer.forPeople() && !redraw) {
                     out.println();
                 }

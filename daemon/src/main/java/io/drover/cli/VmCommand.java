@@ -14,6 +14,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.MoveKind;
 import io.drover.proto.v1.RemoveVmRequest;
+import io.drover.proto.v1.RestartVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.StoragePlan;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm}. */
 @Command(
         name = "vm",
-        description = "Lists, discovers, adds, explains, starts, stops and moves VMs.",
+        description = "Lists, discovers, adds, explains, starts, stops, restarts and moves VMs.",
         subcommands = {
             VmCommand.ListVms.class,
             VmCommand.Show.class,
@@ -39,6 +40,7 @@ import picocli.CommandLine.Parameters;
             VmConsoleCommand.class,
             VmCommand.Start.class,
             VmCommand.Stop.class,
+            VmCommand.Restart.class,
             VmCommand.Migrate.class,
             VmCommand.Cancel.class
         })
@@ -139,11 +141,36 @@ final class VmCommand {
         }
     }
 
+    /** {@code drover vm restart}. */
+    @Command(
+            name = "restart",
+            description = {
+                "Shuts a running VM down and starts it again on its host.",
+                "The cluster finishes the restart even if this command is interrupted. A guest that does not shut down in time is turned off."
+            })
+    static final class Restart extends VmsCommand {
+        @Option(names = "--wait", description = "Show progress until the VM runs again.")
+        private boolean wait;
+
+        @Override
+        ExitCode run(ClusterClient client, String name) {
+            return carryOutOperation(
+                    client,
+                    "shut VM " + name + " down and start it again",
+                    wait,
+                    (stub, context) -> stub.restartVm(RestartVmRequest.newBuilder()
+                            .setContext(context)
+                            .setVm(name)
+                            .build()));
+        }
+    }
+
     /** {@code drover vm migrate}. */
     @Command(
             name = "migrate",
+            aliases = "move",
             description = {
-                "Moves a running VM to another node, by live migration by default.",
+                "Moves a running VM to another node, by live migration by default. 'vm move' is the same.",
                 "The VMs that an enforced rule keeps together with it move too.",
                 "With --with-storage or --disk its files move: with it, or alone if no --to is given.",
                 "With --dry-run the hosts are asked what stands in the way of a live move; nothing is" + " moved."

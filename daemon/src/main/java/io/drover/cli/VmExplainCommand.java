@@ -23,7 +23,9 @@ final class VmExplainCommand extends BaseCommand.Client {
         ExplainVmRequest request = ExplainVmRequest.newBuilder().setVm(name).build();
         ExplainVmResponse answer = client.read(stub -> stub.explainVm(request));
         Printer printer = program().printer();
-        printer.print(() -> ProtoJson.tree(answer), () -> ExplanationView.show(answer, printer.colours()));
+        printer.print(
+                () -> ProtoJson.tree(answer),
+                () -> program().inLocalTime(ExplanationView.show(answer, printer.colours())));
         return ExitCode.DONE;
     }
 }

@@ -241,7 +241,7 @@ abstract class WriteCommand extends BaseCommand.Client {
     }
 
     private <T extends Message> void print(T answer, List<String> lines) {
-        program().printer().print(() -> ProtoJson.tree(answer), () -> lines);
+        program().printer().print(() -> ProtoJson.tree(answer), () -> program().inLocalTime(lines));
     }
 
     final boolean isDryRun() {

@@ -56,6 +56,9 @@ public final class FeatureLevel {
     /** Records have a {@link SavedState}. Earlier versions would keep it, and so pass a person's later save off as Drover's. */
     public static final int SAVED_STATES = 7;
 
+    /** A {@link MaintenanceWindow} may have several days of the week. Earlier versions could not read the settings. */
+    public static final int WINDOW_DAYS = 7;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = MOVED_STATE_FILES;
 

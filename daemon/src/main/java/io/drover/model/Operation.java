@@ -108,6 +108,12 @@ public record Operation(
         return kind == OperationKind.MIGRATE && vm.isEmpty();
     }
 
+    /** Returns whether it shuts a VM down before starting it. The step of an ordinary start has no source. */
+    public boolean isRestart() {
+        return kind == OperationKind.START
+                && steps.stream().anyMatch(step -> step.source().isPresent());
+    }
+
     public Optional<OperationStep> step(VmId vm) {
         return steps.stream().filter(step -> step.vm().equals(vm)).findFirst();
     }

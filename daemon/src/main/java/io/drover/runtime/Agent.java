@@ -212,7 +212,7 @@ final class Agent implements AutoCloseable {
                 () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
         EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
         ClusterServiceServer service =
-                new ClusterServiceServer(access, new EventFeed(config.node(), journal, archive, clock));
+                new ClusterServiceServer(access, new EventFeed(config.node(), journal, archive, clock), clock);
         Histories histories = closing.add("histories", new Histories(data.path(), archive, access, clock));
         List<BindableService> services = new ArrayList<>(List.of(
                 service,

@@ -237,7 +237,16 @@ class DocumentsTest {
 
     private static void collect(CommandLine command, List<CommandSpec> commands) {
         commands.add(command.getCommandSpec());
-        command.getSubcommands().values().forEach(sub -> collect(sub, commands));
+        // Aliases are described once, under their main name.
+        List<Class<?>> aliases = command.getCommand() instanceof HostCommand
+                ? List.of(NodeCommand.class
+                        .getAnnotation(CommandLine.Command.class)
+                        .subcommands())
+                : List.of();
+        command.getSubcommands().values().stream()
+                .distinct()
+                .filter(sub -> !aliases.contains(sub.getCommand().getClass()))
+                .forEach(sub -> collect(sub, commands));
     }
 
     private static void collect(

@@ -342,6 +342,9 @@ public sealed interface Act {
     /** Stop a VM. */
     record Stop(VmId vm, boolean turnOff) implements Command {}
 
+    /** Shut a VM down and start it again. */
+    record RestartVm(VmId vm) implements Command {}
+
     /** Move a VM. */
     record Migrate(VmId vm, Optional<NodeId> to, MoveKind kind, StoragePlan storage) implements Command {
         /** Creates a move that leaves the files in place. */

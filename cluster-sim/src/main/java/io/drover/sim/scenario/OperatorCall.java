@@ -40,6 +40,7 @@ import io.drover.proto.v1.RemoveRuleRequest;
 import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.RestartVmRequest;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.SetRackRequest;
@@ -138,6 +139,11 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
             return of(
                     ClusterServiceGrpc.getStartVmMethod(),
                     StartVmRequest.newBuilder().setVm(start.vm().value()),
+                    context);
+        } else if (command instanceof Act.RestartVm restart) {
+            return of(
+                    ClusterServiceGrpc.getRestartVmMethod(),
+                    RestartVmRequest.newBuilder().setVm(restart.vm().value()),
                     context);
         } else if (command instanceof Act.Stop stop) {
             return of(

@@ -213,6 +213,7 @@ final class Steps {
 
     private void commandsAboutVms() {
         add("start", Act.Start.class, vm);
+        add("restartVm", Act.RestartVm.class, vm);
         add("stop", Act.Stop.class, vm, Field.flag("off"));
         add(
                 "migrate",

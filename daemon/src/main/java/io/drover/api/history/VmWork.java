@@ -76,6 +76,9 @@ final class VmWork {
         }
         return vm.stopRequest().map(request -> {
             Operation operation = view.operations().get(request.operation());
+            if (operation != null && operation.isRestart()) {
+                return OutageCause.STOPPED;
+            }
             boolean isForced = operation != null
                     && (operation.purpose() == Purpose.FAILING_HOST || operation.purpose() == Purpose.PREEMPTION);
             return isForced ? OutageCause.DISPLACED : OutageCause.HOST_WORK;

@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.TimeText;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Severity;
 import java.time.ZoneId;
@@ -23,7 +24,7 @@ public final class EventView {
                     event.getOrigin(),
                     StateLabels.severity(event.getSeverity()),
                     event.getTopic() + " " + event.getSubject(),
-                    text(event));
+                    text(event, zone));
         }
         return table.lines(colours);
     }
@@ -35,10 +36,11 @@ public final class EventView {
                 ? ""
                 : severity.colour().paint(severity.text(), colours) + ": ";
         return Quantities.date(event.getAt(), zone) + "  " + event.getOrigin() + "  " + level + event.getTopic() + " "
-                + event.getSubject() + ": " + text(event);
+                + event.getSubject() + ": " + text(event, zone);
     }
 
-    private static String text(Event event) {
-        return event.getText() + (event.getActor().isEmpty() ? "" : " (by " + event.getActor() + ")");
+    private static String text(Event event, ZoneId zone) {
+        return TimeText.localize(event.getText(), zone)
+                + (event.getActor().isEmpty() ? "" : " (by " + event.getActor() + ")");
     }
 }

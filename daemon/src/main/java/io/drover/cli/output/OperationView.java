@@ -102,7 +102,9 @@ public final class OperationView {
     /** The step of a start or a stop is stored as a restart. */
     private static String kind(OperationRecord operation, OperationStep step) {
         return switch (operation.getKind()) {
-            case OPERATION_KIND_START, OPERATION_KIND_STOP -> StateLabels.of(operation.getKind());
+            case OPERATION_KIND_START ->
+                StateLabels.of(step.getSource().isEmpty() ? operation.getKind() : step.getKind());
+            case OPERATION_KIND_STOP -> StateLabels.of(operation.getKind());
             default -> StateLabels.of(step.getKind());
         };
     }

@@ -155,7 +155,12 @@ public final class StateLabels {
             case OPERATION_KIND_RESUME -> "resume of " + object;
             case OPERATION_KIND_EVACUATE -> "evacuation of " + object;
             case OPERATION_KIND_MIGRATE -> object.isEmpty() ? "balance" : "migration of " + object;
-            case OPERATION_KIND_START -> "start of " + object;
+            case OPERATION_KIND_START ->
+                (operation.getStepsList().stream()
+                                        .allMatch(step -> step.getSource().isEmpty())
+                                ? "start of "
+                                : "restart of ")
+                        + object;
             case OPERATION_KIND_STOP -> "stop of " + (object.isEmpty() ? "the cluster" : object);
             case OPERATION_KIND_UNSPECIFIED, UNRECOGNIZED -> "operation on " + object;
         };

@@ -2,7 +2,7 @@
 import { html, nothing } from "./lit-html.js";
 import { counted } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
-import { live } from "./live.js";
+import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
 import { windowFields, windowText } from "./window.js";
 
@@ -96,7 +96,16 @@ export const clearFaults = (node) =>
 
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
 
-const moment = (text) => (text ? new Date(text) : undefined);
+/** Has the agent parse the typed start and end, as the command would. Resolves to {request} or {problem}. */
+async function withParsedTimes({ at, until, ...request }) {
+  const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
+  const parse = (text, after) => (text.trim() ? call("ParseTime", { text, kind: "Future", timeZone, after }) : { answer: {} });
+  const start = await parse(at);
+  if (start.problem) return start;
+  const end = await parse(until, start.answer.time);
+  if (end.problem) return end;
+  return { request: { ...request, at: start.answer.now ? undefined : start.answer.time, until: end.answer.time } };
+}
 
 /** Takes the cluster's settings by name, which have the defaults. */
 export const startMaintenance = (settings) =>
@@ -105,8 +114,8 @@ export const startMaintenance = (settings) =>
     "a maintenance run",
     "StartMaintenance",
     ({ at, until, nodes, immovable, leaveOthers, maxFailures, limit }) => ({
-      at: moment(at),
-      until: moment(until),
+      at,
+      until,
       nodes: namesIn(nodes),
       immovable,
       leaveOthers,
@@ -114,8 +123,8 @@ export const startMaintenance = (settings) =>
       limit: limit ? Number(limit) : undefined,
     }),
     [
-      { name: "at", label: "Begin at", type: "datetime-local", hint: "if empty, now" },
-      { name: "until", label: "Begin no host after", type: "datetime-local" },
+      { name: "at", label: "Begin at", placeholder: "now", hint: "such as 2am, sat 02:00 or 2027-01-09 02:00" },
+      { name: "until", label: "Begin no host after", hint: "such as 6am, or 4h after the start" },
       { name: "nodes", label: "Hosts, in this order", listOf: "nodes", placeholder: "all" },
       {
         name: "immovable",
@@ -136,7 +145,7 @@ export const startMaintenance = (settings) =>
         value: settings["maintenance.leaveOthers"] === "true",
       },
     ],
-    { about: "The cluster leads the run, so this page may then be closed." },
+    { about: "The cluster leads the run, so this page may then be closed.", prepare: withParsedTimes },
   );
 
 /** Takes the stored window, which is empty if there is none. */
@@ -182,6 +191,8 @@ export const migrate = (vms, targets) =>
   );
 
 export const start = (vms) => forEach("operator", "Start", vms, "StartVm", (form, vm) => ({ vm: vm.name }));
+
+export const restart = (vms) => forEach("operator", "Restart", vms, "RestartVm", (form, vm) => ({ vm: vm.name }));
 
 export const stop = (vms) =>
   forEach("operator", "Stop", vms, "StopVm", ({ turnOff }, vm) => ({ vm: vm.name, turnOff }), [

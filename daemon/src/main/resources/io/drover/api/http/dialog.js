@@ -60,8 +60,9 @@ function preview(changes) {
 /**
  * Opens the dialog for an action. `requests` turns the form's values into a list of {subject, request} for `method`.
  * It returns an empty one while the form is not complete, and `hint` then says what is missing. `about` explains the verb.
+ * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
  */
-export function ask({ verb, object, method, requests, fields, about, hint = "Fill in the form." }) {
+export function ask({ verb, object, method, requests, fields, about, prepare, hint = "Fill in the form." }) {
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};
@@ -93,7 +94,10 @@ export function ask({ verb, object, method, requests, fields, about, hint = "Fil
     changes = requests(values(), offered).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
     draw();
     clearTimeout(typing);
-    const dryRun = async (change) => Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
+    const dryRun = async (change) => {
+      Object.assign(change, await prepare?.(change.request));
+      if (!change.problem) Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
+    };
     typing = setTimeout(() => inTurn(changes, dryRun), event ? TYPING_MILLIS : 0);
   }
 

@@ -19,7 +19,7 @@ export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 export const plain = (text = "") =>
   text
     .replace(/(?<!drover |[-\w])node(s?)(?=[ ,;:']|$)/g, "host$1")
-    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : CLOCK.format(new Date(at))));
+    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
 
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
@@ -78,6 +78,20 @@ const CLOCK = new Intl.DateTimeFormat(undefined, {
   second: "2-digit",
   hourCycle: "h23",
 });
+
+const PLANNED = new Intl.DateTimeFormat(undefined, {
+  weekday: "short",
+  year: "numeric",
+  month: "short",
+  day: "numeric",
+  hour: "2-digit",
+  minute: "2-digit",
+  hourCycle: "h23",
+  timeZoneName: "short",
+});
+
+/** A future time is shown in full, so that a wrong day or time zone is noticed. */
+const localTime = (date) => (date > new Date() ? PLANNED : CLOCK).format(date);
 
 export const time = (at) => (at ? html`<time datetime=${at} title=${at}>${CLOCK.format(new Date(at))}</time>` : nothing);
 

@@ -5,7 +5,10 @@ import { failoverSummary } from "./failover.js";
 import { maintenance } from "./maintenance.js";
 import * as actions from "./actions.js";
 
-const title = ({ kind, node, vm }) => (node || vm ? `${sentence(words(kind))} ${node || vm}` : "Balance");
+/** A restart is a start whose step has a source. */
+const verb = ({ kind, steps }) => (kind === "Start" && steps?.[0]?.source ? "Restart" : sentence(words(kind)));
+
+const title = (operation) => (operation.node || operation.vm ? `${verb(operation)} ${operation.node || operation.vm}` : "Balance");
 
 /** "Running" is good news of a VM, but of an operation it only means that it is not over. */
 const state = (word) => badge(word, word === "Running" ? "busy" : mood(word));

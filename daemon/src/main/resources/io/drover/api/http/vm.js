@@ -51,6 +51,7 @@ const buttons = ({ vm, candidates, settings }) => [
       )
     : nothing,
   vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start([vm]) : nothing,
+  vm.desired === "Running" && vm.node ? actions.restart([vm]) : nothing,
   vm.desired === "Running" ? actions.stop([vm]) : nothing,
   actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
   actions.removeVms([vm]),

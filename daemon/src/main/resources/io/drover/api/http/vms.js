@@ -41,6 +41,7 @@ export const vmSettings = () => load("GetConfig").answer?.vmSettings ?? [];
 
 const buttons = (hosts) => (vms) => [
   actions.start(vms),
+  actions.restart(vms),
   actions.stop(vms),
   actions.migrate(vms, hosts),
   actions.setVms(vms, vmSettings()),

@@ -5,8 +5,8 @@
 const WEEKS = ["1st", "2nd", "3rd", "4th", "last"];
 const DAYS = ["Monday", "Tuesday", "Wednesday", "Thursday", "Friday", "Saturday", "Sunday"];
 
-/** Matches whatever the cluster's MaintenanceWindow accepts. */
-const FORMAT = /^(?:(last|\d\w\w) +)?([a-z]{3})[a-z]*(?:\+(\d+))? +([\d:]+) *- *([\d:]+) +(\S+)$/i;
+/** Matches whatever the cluster's MaintenanceWindow stores. */
+const FORMAT = /^(?:(last|\d\w\w) +)?(daily|[a-z]{3}(?:,[a-z]{3})*)[a-z]*(?:\+(\d+))? +([\d:]+) *- *([\d:]+) +(\S+)$/i;
 
 /** The most that the cluster accepts. */
 const DAYS_LATER_MAX = 19;
@@ -18,11 +18,14 @@ const DAYS_LATER_MAX = 19;
 export function windowFields(stored) {
   const { timeZone } = Intl.DateTimeFormat().resolvedOptions();
   const [, week = "", day = "sat", daysLater = "0", from = "02:00", until = "06:00", zone = timeZone] = FORMAT.exec(stored) ?? [];
+  const days = new Map(DAYS.map((each) => [each.slice(0, 3).toLowerCase(), each]));
+  days.set("sat,sun", "Weekends").set("mon,tue,wed,thu,fri", "Weekdays").set("daily", "Every day");
+  if (!days.has(day.toLowerCase())) days.set(day, day);
   const weeks = [["", "Every week"], ...WEEKS.map((each) => [each, `Monthly, ${each} such day`]), ["never", "Never"]];
-  const offsets = Array.from({ length: DAYS_LATER_MAX + 1 }, (_, days) => [String(days), String(days)]);
+  const offsets = Array.from({ length: DAYS_LATER_MAX + 1 }, (_, count) => [String(count), String(count)]);
   const zones = [...new Set([zone, timeZone, "UTC", ...Intl.supportedValuesOf("timeZone")])];
   return [
-    { name: "day", label: "Day", choices: DAYS.map((each) => [each.slice(0, 3).toLowerCase(), each]), value: day.toLowerCase() },
+    { name: "day", label: "Day", choices: [...days], value: day.toLowerCase() },
     { name: "week", label: "How often", choices: weeks, value: week.toLowerCase() },
     {
       name: "daysLater",

@@ -168,11 +168,11 @@ class AuthorizationTest {
         List<String> all = methods().map(MethodDescriptor::getBareMethodName).toList();
         List<String> viewer = words(
                 "Join GetStatus GetQuorum GetConfig GetCapacity ExplainVm ListOperations GetOperation WatchOperation ListEvents"
-                        + " WatchEvents DiscoverVms GetIncident GetAvailability GetLoad GetBackup CreateLoginLink");
+                        + " WatchEvents DiscoverVms GetIncident GetAvailability GetLoad ParseTime GetBackup CreateLoginLink");
         List<String> operator = new ArrayList<>(viewer);
         operator.addAll(
                 words(
-                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm MigrateVm CancelVm CancelOperation"
+                        "DrainNode ResumeNode EvacuateNode Balance SetMaintenance StopCluster ClearQuarantine ClearFaults StartVm StopVm RestartVm MigrateVm CancelVm CancelOperation"
                                 + " StartMaintenance ResumeMaintenance PauseMaintenance CancelMaintenance DismissMissedUpdates"));
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(

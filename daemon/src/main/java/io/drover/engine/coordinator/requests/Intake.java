@@ -43,6 +43,8 @@ public final class Intake {
             return VmRequests.remove(view, remove);
         } else if (request instanceof Request.StartVm start) {
             return VmRequests.start(view, start);
+        } else if (request instanceof Request.RestartVm restart) {
+            return RestartRequests.restart(view, restart);
         } else if (request instanceof Request.StopVm stop) {
             return VmRequests.stop(view, stop);
         } else if (request instanceof Request.MigrateVm migrate) {

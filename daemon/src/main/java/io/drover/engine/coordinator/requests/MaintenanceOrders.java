@@ -23,6 +23,7 @@ import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.Summaries;
+import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,6 +33,9 @@ import java.util.stream.Stream;
 /** Decides whether the cluster takes on a maintenance run. Pure. */
 public final class MaintenanceOrders {
     private static final String NOT_BEGUN = "no maintenance run was begun";
+
+    /** A client that sends the current time needs this allowance for its clock and for retries. */
+    private static final Duration START_TOLERANCE = Duration.ofSeconds(30);
 
     private MaintenanceOrders() {}
 
@@ -75,6 +79,7 @@ public final class MaintenanceOrders {
         }
         List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
         return unlessFree(last)
+                .or(() -> unlessFuture(view, request))
                 .or(() -> unlessTimely(order))
                 .or(() -> unlessInService(view, hosts))
                 .or(() -> unlessAble(view, NOT_BEGUN, hosts))
@@ -83,7 +88,10 @@ public final class MaintenanceOrders {
                         request.context(),
                         last.run().followedBy(hosts),
                         order,
-                        "updates " + Summaries.all(hosts) + (hosts.size() > 1 ? ", one after the other" : "")));
+                        "updates " + Summaries.all(hosts) + (hosts.size() > 1 ? ", one after the other" : "")
+                                + (request.at().isPresent() && !order.at().isAfter(view.now())
+                                        ? ", starting now"
+                                        : "")));
     }
 
     private static MaintenanceOrder order(ClusterView view, Request.StartMaintenance request) {
@@ -133,6 +141,17 @@ public final class MaintenanceOrders {
                         NOT_BEGUN,
                         node + " has failed in the last one, and is still out of service",
                         "mend it, then: drover node resume " + node));
+    }
+
+    private static Optional<Verdict> unlessFuture(ClusterView view, Request.StartMaintenance request) {
+        return request.at()
+                .filter(at -> at.isBefore(view.now().minus(START_TOLERANCE)))
+                .map(at -> new Verdict.Refused(RequestError.of(
+                        ErrorKind.USAGE,
+                        NOT_BEGUN,
+                        "the start time " + at.truncatedTo(ChronoUnit.SECONDS) + " has passed: it is now "
+                                + view.now().truncatedTo(ChronoUnit.SECONDS),
+                        "choose a later time, or omit it to start now")));
     }
 
     private static Optional<Verdict> unlessTimely(MaintenanceOrder order) {

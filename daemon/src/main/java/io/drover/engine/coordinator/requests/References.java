@@ -40,6 +40,8 @@ public final class References {
             return new Request.RemoveVm(context, vm(view, remove.vm()));
         } else if (request instanceof Request.StartVm start) {
             return new Request.StartVm(context, vm(view, start.vm()));
+        } else if (request instanceof Request.RestartVm restart) {
+            return new Request.RestartVm(context, vm(view, restart.vm()));
         } else if (request instanceof Request.StopVm stop) {
             return new Request.StopVm(context, vm(view, stop.vm()), stop.turnOff());
         } else if (request instanceof Request.MigrateVm move) {

@@ -105,6 +105,9 @@ public sealed interface Request {
     /** Stop a VM. */
     record StopVm(Context context, VmId vm, boolean turnOff) implements Request {}
 
+    /** Shuts a running VM down and starts it again. */
+    record RestartVm(Context context, VmId vm) implements Request {}
+
     /**
      * Move a VM and the VMs that must stay with it.
      *
@@ -141,8 +144,15 @@ public sealed interface Request {
      * @param change derives the new settings from the current ones; throws {@link IllegalArgumentException} if they are
      *     invalid
      * @param what describes the change
+     * @param remedy the command that helps if the change is invalid
      */
-    record Configure(Context context, UnaryOperator<ClusterSettings> change, String what) implements Request {}
+    record Configure(Context context, UnaryOperator<ClusterSettings> change, String what, String remedy)
+            implements Request {
+        /** Creates a change of named settings. */
+        public Configure(Context context, UnaryOperator<ClusterSettings> change, String what) {
+            this(context, change, what, "drover config get");
+        }
+    }
 
     /**
      * Store the progress of a maintenance run.

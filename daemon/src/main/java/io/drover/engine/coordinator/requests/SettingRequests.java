@@ -11,11 +11,13 @@ import io.drover.model.AffinityRule;
 import io.drover.model.ClusterSettings;
 import io.drover.model.ErrorKind;
 import io.drover.model.EventKind;
+import io.drover.model.FeatureLevel;
 import io.drover.model.FencingState;
 import io.drover.model.Limits;
 import io.drover.model.Rack;
 import io.drover.model.Racks;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.Severity;
 import io.drover.model.VmId;
@@ -48,8 +50,16 @@ final class SettingRequests {
             next = withResolvedRacks(
                     view, withResolvedRules(view, request.change().apply(view.settings())));
         } catch (IllegalArgumentException e) {
-            return new Verdict.Refused(RequestError.of(
-                    ErrorKind.USAGE, what, String.valueOf(e.getMessage()), "drover config get", "drover rules list"));
+            return new Verdict.Refused(
+                    RequestError.of(ErrorKind.USAGE, what, String.valueOf(e.getMessage()), request.remedy()));
+        }
+        if (next.maintenance().window().hasSeveralDays() && next.featureLevel() < FeatureLevel.WINDOW_DAYS) {
+            return Verdicts.refused(
+                    RefusalCode.FEATURE_LEVEL,
+                    what,
+                    "older versions of Drover cannot read a window with several days, and the cluster still admits them",
+                    "once all nodes run this version: drover upgrade commit",
+                    "or choose one day");
         }
         List<VmId> named = next.rules().stream()
                 .filter(rule -> isNew(view, rule))

@@ -55,8 +55,8 @@ final class WindowPreview {
                 .map(span -> window.format(span.from()) + (span.from().isAfter(view.now()) ? "" : " (open now)"))
                 .toList();
         return info("opens the window for "
-                + DurationText.format(
-                        Duration.between(first.from(), first.until()).abs()) + " on " + Summaries.all(dates));
+                + DurationText.format(Duration.between(first.from(), first.until())) + " on " + Summaries.all(dates)
+                + " (" + window + ")");
     }
 
     private static Stream<Reason> obstacles(ClusterView view) {

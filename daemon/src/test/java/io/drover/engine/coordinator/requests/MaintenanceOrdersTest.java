@@ -37,15 +37,12 @@ class MaintenanceOrdersTest {
     }
 
     private static Request start(Request.Context context) {
+        return start(context, Optional.empty());
+    }
+
+    private static Request start(Request.Context context, Optional<Instant> at) {
         return new Request.StartMaintenance(
-                context,
-                List.of(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                Optional.empty(),
-                0,
-                Optional.empty());
+                context, List.of(), at, Optional.empty(), Optional.empty(), Optional.empty(), 0, Optional.empty());
     }
 
     private Maintenance run() {
@@ -133,5 +130,28 @@ class MaintenanceOrdersTest {
         assertThat(problems()).containsExactly("maintenance_stopped/");
         cluster.ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
         assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void aPastStartIsRefusedButTheCurrentTimeIsNot() {
+        assertThat(cluster.refused(
+                                start(Requests.ADMIN, Optional.of(cluster.now().minusSeconds(31))))
+                        .why())
+                .contains("has passed");
+        assertThat(run().pending()).isEmpty();
+
+        cluster.ask(start(Requests.ADMIN, Optional.of(cluster.now().minusSeconds(1))));
+        assertThat(cluster.told()).anyMatch(text -> text.contains("starting now"));
+    }
+
+    @Test
+    void aWindowWithSeveralDaysNeedsItsFeatureLevel() {
+        Request daily = new Request.Configure(
+                Requests.DRY_RUN, settings -> settings.with(Map.of("maintenance.window", "daily 2-6am utc")), "window");
+        ClusterModel old = ClusterModel.of(3);
+        old.settings(old.settings().withFeatureLevel(FeatureLevel.WINDOW_DAYS - 1));
+
+        assertThat(old.refused(daily).why()).contains("cannot read a window with several days");
+        assertThat(cluster.ask(daily)).isNotInstanceOf(Verdict.Refused.class);
     }
 }

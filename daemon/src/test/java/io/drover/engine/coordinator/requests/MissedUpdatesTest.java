@@ -228,7 +228,7 @@ class MissedUpdatesTest {
         assertThat(setWindow("2nd tue+4 01:00-05:00 Europe/Berlin"))
                 .contains(
                         "cluster no longer uses the window " + TONIGHT,
-                        "cluster opens the window for 4h on Sat 2030-01-12 01:00 CET, Sat 2030-02-16 01:00 CET, Sat 2030-03-16 01:00 CET")
+                        "cluster opens the window for 4h on Sat 2030-01-12 01:00 CET, Sat 2030-02-16 01:00 CET, Sat 2030-03-16 01:00 CET (2nd tue+4 01:00-05:00 Europe/Berlin)")
                 .last()
                 .asString()
                 .startsWith("hv1 could not be drained now: vm1 would stay");

@@ -110,7 +110,10 @@ public final class Operations {
         }
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.settle(round, operation, step);
-            case START -> PowerSteps.settleStart(round, step);
+            case START ->
+                operation.isRestart()
+                        ? PowerSteps.settleRestart(round, operation, step)
+                        : PowerSteps.settleStart(round, step);
             case STOP ->
                 operation.purpose() == Purpose.PREEMPTION && isToRun(round, step)
                         ? PowerSteps.settlePreemption(round, operation, step)
@@ -267,7 +270,9 @@ public final class Operations {
                                 severity,
                                 endOf(ended.kind()),
                                 subject(ended),
-                                ended.kind().name().toLowerCase(java.util.Locale.ROOT) + " "
+                                (ended.isRestart()
+                                                ? "restart"
+                                                : ended.kind().name().toLowerCase(java.util.Locale.ROOT)) + " "
                                         + ended.state().name().toLowerCase(java.util.Locale.ROOT) + ": "
                                         + ended.message())
                         .in(ended.id())

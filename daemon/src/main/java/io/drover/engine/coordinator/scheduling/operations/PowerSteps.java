@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.Reports;
@@ -46,6 +47,29 @@ final class PowerSteps {
             return step.waitingFor(waits.why(), "drover vm show " + vm.id().argument());
         }
         return step.waitingFor("starting", "");
+    }
+
+    /** Like a start, but the step keeps running until the VM is assigned again, which reserves its memory on its host. */
+    static OperationStep settleRestart(Round round, Operation operation, OperationStep step) {
+        OperationStep next = settleStart(round, step);
+        if (next.state().isFinal() || step.state() != StepState.RUNNING) {
+            return next;
+        }
+        VmRecord vm = round.vm(step.vm()).orElseThrow();
+        boolean isStopping = vm.stopRequest()
+                .filter(request -> request.operation().equals(operation.id()))
+                .isPresent();
+        if (isStopping && RestartSteps.isOverdue(round, step, vm)) {
+            return step.ended(
+                    StepState.FAILED,
+                    round.view().now(),
+                    "it has not shut down",
+                    "drover vm show " + vm.id().argument(),
+                    Optional.empty());
+        }
+        boolean awaitsItsHost = vm.phase() instanceof Phase.Stopped
+                && StartWishes.restartHost(round, vm).isPresent();
+        return isStopping || awaitsItsHost ? step.saying(next.message(), next.remedy()) : next;
     }
 
     /** Completes the step once no node may run the VM. */

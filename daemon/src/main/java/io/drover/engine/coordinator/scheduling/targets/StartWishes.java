@@ -1,13 +1,17 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Operation;
 import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.Priority;
+import io.drover.model.StepState;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.util.Optional;
@@ -53,10 +57,23 @@ public final class StartWishes {
                 : Optional.empty();
     }
 
+    /** Returns the host on which a VM is being restarted, while that host accepts VMs. */
+    public static Optional<NodeId> restartHost(Round round, VmRecord vm) {
+        return round.operationOn(vm.id())
+                .filter(Operation::isRestart)
+                .flatMap(operation -> operation.step(vm.id()))
+                .filter(step -> step.state() == StepState.RUNNING)
+                .flatMap(OperationStep::target)
+                .filter(host -> round.view()
+                        .node(host)
+                        .filter(known -> NodeStates.closed(known, round.view()).isEmpty())
+                        .isPresent());
+    }
+
     /** Returns the only node on which a VM may start. One that is not protected goes elsewhere only on request. */
     static Optional<NodeId> onlyHost(Round round, VmRecord vm) {
         boolean isSentAway = round.operationOn(vm.id())
-                .filter(operation -> !operation.isAutomatic())
+                .filter(operation -> !operation.isAutomatic() && !operation.isRestart())
                 .flatMap(operation -> operation.step(vm.id()))
                 .filter(step -> step.kind() != MoveKind.LIVE)
                 .isPresent();

@@ -187,6 +187,11 @@ public final class Starts {
     }
 
     private static Answer place(Round round, VmRecord vm) {
+        Optional<NodeId> restartHost = StartWishes.restartHost(round, vm);
+        if (restartHost.isPresent()) {
+            // It has just run there, even if the host is too full to be chosen for a new VM.
+            return new Answer.Place(new Choice.Chosen(restartHost.get(), "it is restarted there"));
+        }
         Optional<NodeId> home = StartWishes.onlyHost(round, vm);
         if (home.isPresent()) {
             Choice choice = Destinations.toStart(round, vm, Set.of(), home);

@@ -1,0 +1,107 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.Plan;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.FailureHistory;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.DesiredState;
+import io.drover.model.MoveKind;
+import io.drover.model.NodeId;
+import io.drover.model.Operation;
+import io.drover.model.OperationKind;
+import io.drover.model.OperationStep;
+import io.drover.model.Phase;
+import io.drover.model.StopRequest;
+import io.drover.model.VmRecord;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Handles requests to restart a VM. A restart is a start operation with a stop request. The VM's desired state remains
+ * running, so it starts again even if the client or the coordinator is lost, and older versions can finish it.
+ */
+final class RestartRequests {
+    private RestartRequests() {}
+
+    static Verdict restart(ClusterView view, Request.RestartVm request) {
+        Optional<VmRecord> found = view.vm(request.vm());
+        if (found.isEmpty()) {
+            return Verdicts.unknownVm(view, request.vm());
+        }
+        VmRecord vm = found.get();
+        Round round = new Round(view);
+        String what = "VM '" + vm.id() + "' is not restarted";
+        return Degrees.unlessCaredFor(what, vm.spec())
+                .or(() -> Verdicts.unlessRunning(view, what))
+                .or(() -> round.operationOn(vm.id())
+                        .map(other -> Verdicts.refused(
+                                what,
+                                "operation " + other.id() + " is working on it",
+                                "drover op watch " + other.id())))
+                .or(() -> unlessStoppable(view, what, vm))
+                .or(() -> unlessStartable(round, what, vm))
+                .orElseGet(() -> request.context().dryRun()
+                        ? new Verdict.Planned(Plan.EMPTY)
+                        : begin(round, vm, request.context()));
+    }
+
+    private static Optional<Verdict> unlessStoppable(ClusterView view, String what, VmRecord vm) {
+        String show = "drover vm show " + vm.id().argument();
+        if (vm.desired() == DesiredState.OFF || vm.failed() || vm.isKeptSaved()) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "it is stopped, saved or failed",
+                    "drover vm start " + vm.id().argument()));
+        }
+        if (!(vm.phase() instanceof Phase.Placed placed)
+                || vm.stopRequest().isPresent()
+                || !Reports.isHeard(view, placed.owner())
+                || !Reports.isRunningOn(view, vm.id(), placed.owner())) {
+            return Optional.of(Verdicts.refused(what, "it is not known to be running", show));
+        }
+        return Reports.guest(view, vm.id(), placed.owner())
+                .filter(guest -> guest.awaited().isWaiting())
+                .map(guest -> Verdicts.refused(
+                        what, "its host is busy with it: " + guest.waitsFor(), "try again afterwards", show));
+    }
+
+    /** A restart must not shut down a VM that would then stay off. */
+    private static Optional<Verdict> unlessStartable(Round round, String what, VmRecord vm) {
+        NodeView host = round.view().node(vm.phase().node().orElseThrow()).orElseThrow();
+        return NodeStates.closed(host, round.view())
+                .map(why -> Verdicts.refused(
+                        what,
+                        "it could not start again on " + host.id() + ", which " + why,
+                        "drover node show " + host.id(),
+                        "or restart it on another host: drover vm move "
+                                + vm.id().argument() + " --type restart"))
+                .or(() -> vm.spec().startAfter().stream()
+                        .flatMap(id -> round.vm(id).stream())
+                        .filter(other -> other.desired() == DesiredState.OFF || other.failed() || other.isKeptSaved())
+                        .findFirst()
+                        .flatMap(other -> StartOrder.awaited(round, vm.spec())
+                                .map(why -> Verdicts.refused(
+                                        what,
+                                        "it would stay off, " + why,
+                                        "drover vm start " + other.id().argument()))));
+    }
+
+    private static Verdict begin(Round round, VmRecord vm, Request.Context context) {
+        ClusterView view = round.view();
+        NodeId host = vm.phase().node().orElseThrow();
+        // A running step reserves the VM's memory on its target.
+        Operation operation = VmRequests.operation(view, OperationKind.START, vm, context, Optional.empty())
+                .withSteps(List.of(OperationStep.queued(vm.id(), MoveKind.RESTART, Optional.of(host))
+                        .begun(host, view.now())));
+        VmRecord startable = FailureHistory.areTooMany(vm, view) ? vm.forgiven() : vm;
+        round.put(
+                startable.withStopRequest(StopRequest.of(operation.id(), false)),
+                VmRequests.reason(operation, "is restarted as requested"));
+        round.put(operation);
+        return Verdicts.accepted(round, operation, Plan.EMPTY);
+    }
+}
