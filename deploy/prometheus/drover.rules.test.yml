@@ -239,6 +239,16 @@ tests:
           - {labels: '{alertname="DroverStorageUnknown"}', value: 1}
           - {labels: '{alertname="DroverStaleRegistration"}', value: 1}
 
+  - name: a conflicting copy alerts after a minute
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="conflicting_copy", subject="db"}', values: 1x2}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="DroverConflictingCopy"}', value: 1}
+
   - name: elections count over all agents
     interval: 1m
     input_series:

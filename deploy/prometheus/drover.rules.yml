@@ -102,6 +102,14 @@ groups:
           summary: 'VM {{ $labels.subject }} could not fail over'
           description: '"drover validate" says what the other hosts lack.'
 
+      - alert: DroverConflictingCopy
+        expr: max by (job, subject) (drover_problem{kind="conflicting_copy"})
+        for: 1m
+        labels: {severity: critical}
+        annotations:
+          summary: 'VM {{ $labels.subject }} has a conflicting copy'
+          description: '"drover status" names both hosts. Turn one copy off, and choose the other with "drover vm keep".'
+
       - alert: DroverStaleRegistration
         expr: max by (job, subject) (drover_problem{kind="stale_registration"})
         for: 15m

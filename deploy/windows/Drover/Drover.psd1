@@ -41,6 +41,7 @@
         'Restart-DroverVM'
         'Resume-DroverMaintenance'
         'Resume-DroverNode'
+        'Select-DroverVMCopy'
         'Set-DroverCluster'
         'Set-DroverRack'
         'Set-DroverVM'

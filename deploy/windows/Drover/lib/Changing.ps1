@@ -159,6 +159,33 @@ function Move-DroverVM {
     }
 }
 
+function Select-DroverVMCopy {
+    <#
+    .SYNOPSIS
+    Chooses between a VM and a restored copy or replica that has taken its place. The other copy is not turned off.
+
+    .PARAMETER Name
+    The VM.
+
+    .PARAMETER Node
+    The host of the copy to keep.
+
+    .PARAMETER Reason
+    Why, for the history.
+
+    .EXAMPLE
+    Select-DroverVMCopy sql1 -Node hv2
+    #>
+    [CmdletBinding(SupportsShouldProcess)]
+    param(
+        [Parameter(Mandatory, Position = 0)] [string] $Name,
+        [Parameter(Mandatory, Position = 1)] [string] $Node,
+        [string] $Reason
+    )
+
+    Invoke-Change -Caller $PSCmdlet -Target $Name -Action "keep the copy on $Node" -Method 'KeepVm' -Request @{ vm = $Name; node = $Node } -Reason $Reason
+}
+
 function Start-DroverVM {
     <#
     .SYNOPSIS

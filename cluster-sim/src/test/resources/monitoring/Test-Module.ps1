@@ -105,6 +105,7 @@ Assert-Like 'past text' (Get-Failure { Start-DroverMaintenance -At 'yesterday 2a
 Assert-Like 'overnight' (Get-Failure { Start-DroverMaintenance -At 10pm -Until 04:00 -Limit 2h }) '*no update command*'
 Assert-Like 'go on' (Get-Failure { Resume-DroverMaintenance }) '*no maintenance run is under way*'
 Assert-Like 'cancel' (Get-Failure { Stop-DroverMaintenance }) '*no maintenance run*'
+Assert-Like 'keep' (Get-Failure { Select-DroverVMCopy vm1 -Node node1 }) '*no conflicting copy*'
 Assert-Like 'dismiss' (Get-Failure { Clear-DroverMissedUpdate -Node nowhere }) '*no node*'
 Assert-Like 'evacuation' (Clear-DroverNode (Get-DroverVM vm1).Node -WhatIf).Vm '*vm1*'
 $null = Optimize-DroverCluster -WhatIf

@@ -128,6 +128,10 @@ public final class RequestCodec {
                         context(message.getContext()),
                         message.getNodesList().stream().map(NodeId::typed).toList()));
         reader(ClusterServiceGrpc.getMigrateVmMethod(), RequestCodec::migrate);
+        reader(
+                ClusterServiceGrpc.getKeepVmMethod(),
+                message -> new Request.KeepVm(
+                        context(message.getContext()), new VmId(message.getVm()), NodeId.typed(message.getNode())));
         reader(ClusterServiceGrpc.getAddVmMethod(), RequestCodec::add);
         reader(ClusterServiceGrpc.getSetVmMethod(), RequestCodec::setVm);
     }

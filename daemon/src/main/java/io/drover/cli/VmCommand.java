@@ -36,6 +36,7 @@ import picocli.CommandLine.Parameters;
             VmAddCommand.class,
             VmCommand.Remove.class,
             VmSetCommand.class,
+            VmKeepCommand.class,
             VmExplainCommand.class,
             VmConsoleCommand.class,
             VmCommand.Start.class,

@@ -56,6 +56,7 @@ import io.drover.model.GuestStatus;
 import io.drover.model.HostAspect;
 import io.drover.model.HostFinding;
 import io.drover.model.ProtectedGuests;
+import io.drover.model.ReplicationRole;
 import io.drover.model.SavedState.Saver;
 import io.drover.model.Shares;
 import io.drover.model.VmId;
@@ -532,7 +533,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         Optional<String> other = vm.definition().isEmpty() || here.hasMemory()
                 ? Optional.empty()
                 : definitions.now(here.guid()).filter(path -> !path.equalsIgnoreCase(vm.definition()));
-        if (here.isReplica() || other.isPresent()) {
+        if ((here.isReplica() && here.replicationRole() != ReplicationRole.PROMOTED) || other.isPresent()) {
             throw VmFailures.refused(
                     act,
                     vm.id(),

@@ -71,6 +71,9 @@ public enum Cause implements Labelled {
     /** Somebody has handled the VM in the hypervisor. */
     OUTSIDE_ACT,
 
+    /** A replica or restored copy has taken the VM's place. */
+    CONFLICTING_COPY,
+
     /** The guest does not answer. */
     NO_HEARTBEAT,
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Makes each problem of a status from its facts, and words it and its remedy. Any sentence here may be reworded. Clients
@@ -258,6 +259,31 @@ public final class FaultCatalog {
     }
 
     /** Takes what keeps the registration from being removed. */
+    public static Fault conflictingCopy(VmRecord vm) {
+        return ofCopies(
+                vm,
+                vm.blockingHosts(),
+                "a conflicting copy",
+                "which may have newer data; Drover starts neither, and turns neither off");
+    }
+
+    public static Fault rejectedCopyRuns(VmRecord vm, List<NodeId> hosts) {
+        return ofCopies(vm, hosts, "a rejected copy", "which is running; turn that copy off in Hyper-V")
+                .withRemedy(FaultRemedy.NONE);
+    }
+
+    private static Fault ofCopies(VmRecord vm, List<NodeId> hosts, String what, String detail) {
+        String text =
+                "VM " + vm.id() + vm.phase().node().map(node -> " on " + node).orElse("") + " has " + what + " on "
+                        + Summaries.names(hosts) + ", " + detail;
+        return Fault.of(FaultKind.CONFLICTING_COPY, vm.id(), text)
+                .affecting(
+                        Stream.concat(vm.phase().node().stream(), hosts.stream())
+                                .distinct()
+                                .toList(),
+                        List.of());
+    }
+
     public static Fault staleRegistration(VmId vm, NodeId host, String why) {
         String text = "node " + host + " cannot take VM " + vm + ", of which it has a stale registration: " + why;
         return Fault.of(FaultKind.STALE_REGISTRATION, vm + "@" + host, text).affecting(List.of(host), List.of(vm));
@@ -324,6 +350,9 @@ public final class FaultCatalog {
             case RESUME_MAINTENANCE -> "go on: drover maintenance resume; or end it: drover maintenance cancel";
             case UPDATE_HOST ->
                 "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
+            case CHOOSE_COPY ->
+                "turn off the copy that you do not want, then name the host of the other: drover vm keep "
+                        + argument(subject) + " --on NODE";
             case MEND_RULE -> "make room, or change the rule";
             case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
             case SEE_CONSOLE -> "look at its console";

@@ -92,6 +92,10 @@ public enum FaultKind implements Labelled {
     REPLICATION_FAILING(Severity.WARNING, FaultRemedy.NONE),
     /** A host cannot read the state of a VM's replication. */
     REPLICATION_UNKNOWN(Severity.WARNING, FaultRemedy.NONE),
+
+    /** A replica or restored copy has taken a VM's place, or is running although it was rejected. */
+    CONFLICTING_COPY(Severity.ERROR, FaultRemedy.CHOOSE_COPY),
+
     /** A maintenance run has hosts left, and nobody leads it or has paused it. */
     MAINTENANCE_STOPPED(Severity.WARNING, FaultRemedy.RESUME_MAINTENANCE),
     /** A host has failed in a maintenance run that the cluster has led, and is still out of service. */

@@ -77,6 +77,9 @@ public enum FaultRemedy implements Labelled {
     /** Accept the care that the VM can have. */
     LOWER_CARE,
 
+    /** Choose which copy of the VM to keep. */
+    CHOOSE_COPY,
+
     /** Read the node's events. */
     SEE_EVENTS,
 

@@ -49,6 +49,7 @@ public final class FaultTitles {
             case VM_HUNG -> are + "hung";
             case VM_PAUSED -> are + "paused or saved";
             case VM_UNSAFE -> vms + " could not fail over";
+            case CONFLICTING_COPY -> subject + " has conflicting copies on " + Summaries.names(lead.nodes());
             case STALE_REGISTRATION ->
                 count == 1 ? "A host has a stale registration" : "Hosts have " + count + " stale registrations";
             case REPLICATION_FAILING -> are + "not being replicated";

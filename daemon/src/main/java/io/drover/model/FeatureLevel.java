@@ -59,6 +59,9 @@ public final class FeatureLevel {
     /** A {@link MaintenanceWindow} may have several days of the week. Earlier versions could not read the settings. */
     public static final int WINDOW_DAYS = 7;
 
+    /** Records list each {@link OtherCopy}. Earlier versions would start the VM beside a conflicting one. */
+    public static final int OTHER_COPIES = 7;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = MOVED_STATE_FILES;
 

@@ -17,7 +17,8 @@ import java.util.Optional;
  * @param awaited what has to end before it can be started or moved
  * @param isWarmingUp whether the node has started it, and its {@code readyAfter} or {@code readyWhen} is still to come
  * @param vitals whether it does its work
- * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a replica
+ * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a standby or
+ *     test replica
  */
 public record GuestReport(
         VmId vm,

@@ -15,7 +15,7 @@ public record GuestWait(Kind kind, String text) {
     public enum Kind {
         /** It does not wait. */
         NONE,
-        /** The coordinator, by saying that the VMs in its {@code startAfter} are ready. */
+        /** The coordinator, by saying that the VMs in its {@code startAfter} are ready, and that no copy runs in its place. */
         DEPENDENCIES,
         /** Its host or its storage. */
         HOST

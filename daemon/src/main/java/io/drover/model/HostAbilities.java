@@ -17,6 +17,7 @@ import java.util.Set;
  * @param disks by path, how it reaches the disks that the coordinator asks about, and those that it has found to hang
  * @param unread the identifiers of its VMs of which it cannot tell all that they need
  * @param copies the VMs of which it has a replica or another copy, so that it cannot register the real one
+ * @param copyReports what it knows about those of the copies that are not retired
  * @param retired those of the copies that a takeover has left behind, each with what keeps it from being removed; that is
  *     an empty string until a removal has failed
  * @param localFolder empty if it takes no VMs with local files
@@ -30,6 +31,7 @@ public record HostAbilities(
         Map<String, DiskAccess> disks,
         Set<String> unread,
         Set<VmId> copies,
+        Map<VmId, CopyReport> copyReports,
         Map<VmId, String> retired,
         Optional<LocalFolder> localFolder,
         FailoverFacts failover,
@@ -43,6 +45,7 @@ public record HostAbilities(
             Set.of(),
             Set.of(),
             Map.of(),
+            Map.of(),
             Optional.empty(),
             FailoverFacts.UNKNOWN,
             Map.of());
@@ -53,6 +56,7 @@ public record HostAbilities(
         disks = Map.copyOf(disks);
         unread = Set.copyOf(unread);
         copies = Set.copyOf(copies);
+        copyReports = Map.copyOf(copyReports);
         retired = Map.copyOf(retired);
         replications = Map.copyOf(replications);
     }

@@ -70,6 +70,8 @@ public enum ObstacleKind implements Labelled {
     NOT_UNDER_LEASE,
     /** The VM has used up its restarts. */
     RESTARTS_USED_UP,
+    /** Another copy has taken the VM's place, so the VM would not be started. */
+    CONFLICTING_COPY,
     /** The cluster is disarmed. */
     DISARMED,
     /** No quorum would be left without the host. */

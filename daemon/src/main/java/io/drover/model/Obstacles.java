@@ -428,6 +428,15 @@ public final class Obstacles {
                 .holding(vm);
     }
 
+    public static Obstacle conflictingCopy(VmRecord vm) {
+        return of(
+                        ObstacleKind.CONFLICTING_COPY,
+                        "",
+                        "it has a conflicting copy on " + Summaries.names(vm.blockingHosts()),
+                        "choose one: drover vm keep " + vm.id().argument() + " --on NODE")
+                .holding(vm.id());
+    }
+
     public static Obstacle restartsUsedUp(VmId vm) {
         return of(ObstacleKind.RESTARTS_USED_UP, "", "it has used up its restarts", "drover vm show " + vm.argument())
                 .holding(vm);

@@ -12,6 +12,7 @@ import java.util.Set;
  *   <li>{@link Placed} to {@code Migrating}: by the coordinator. To {@code Stopped}: by the owner, once the guest is off.
  *   <li>{@link Migrating} to {@code Placed}: by the side whose hypervisor has the guest. The source gives the VM up if neither has it.
  *   <li>Away from a node that is proved gone: by the coordinator.
+ *   <li>To the host of an {@link OtherCopy} that becomes the VM: by the coordinator.
  * </ul>
  *
  * <p>Within a phase, the coordinator writes what operators ask for. The owner writes what it observes: failures, a shutdown from inside, and the VM's definition. Each write is a compare-and-set.

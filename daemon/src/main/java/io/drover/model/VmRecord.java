@@ -21,6 +21,7 @@ import java.util.Optional;
  * @param outsideAct present while the cluster allows for something that others have done with it
  * @param lastGiveUp the last time its restarts were used up; kept after a retry, so that the next pause is longer
  * @param savedState who saved it, and which hosts cannot restore it
+ * @param otherCopies its replicas and restored copies, at most one for each node
  */
 @RecordBuilder
 public record VmRecord(
@@ -37,13 +38,15 @@ public record VmRecord(
         Optional<StorageMove> storageMove,
         Optional<OutsideAct> outsideAct,
         Optional<GiveUp> lastGiveUp,
-        SavedState savedState) {
+        SavedState savedState,
+        List<OtherCopy> otherCopies) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
 
     /** Keeps only the newest failures. A person's save replaces what was known about an earlier one. */
     public VmRecord {
+        otherCopies = List.copyOf(otherCopies);
         int surplus = Math.max(0, failures.size() - FAILURES_KEPT);
         failures = List.copyOf(failures.subList(surplus, failures.size()));
         if (outsideAct.isPresent() && outsideAct.get().kind() == OutsideAct.Kind.SAVED) {
@@ -77,7 +80,8 @@ public record VmRecord(
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                SavedState.UNKNOWN);
+                SavedState.UNKNOWN,
+                List.of());
     }
 
     /** A VM that has just been added and runs nowhere. */
@@ -88,6 +92,7 @@ public record VmRecord(
                 .phase(new Phase.Stopped(Optional.empty()))
                 .failures(List.of())
                 .savedState(SavedState.UNKNOWN)
+                .otherCopies(List.of())
                 .build();
     }
 
@@ -275,6 +280,27 @@ public record VmRecord(
 
     public VmRecord withSavedState(SavedState savedState) {
         return next().savedState(savedState).build();
+    }
+
+    public VmRecord withOtherCopies(List<OtherCopy> copies) {
+        return next().otherCopies(copies).build();
+    }
+
+    public Optional<OtherCopy> copyOn(NodeId node) {
+        return otherCopies.stream().filter(copy -> copy.node().equals(node)).findFirst();
+    }
+
+    /** Returns whether another copy has taken the VM's place, or may have. Drover then starts neither. */
+    public boolean isBlockedByCopy() {
+        return !otherCopies.isEmpty() && otherCopies.stream().anyMatch(OtherCopy::blocksStart);
+    }
+
+    /** Returns the hosts of the copies that keep the VM from starting. */
+    public List<NodeId> blockingHosts() {
+        return otherCopies.stream()
+                .filter(OtherCopy::blocksStart)
+                .map(OtherCopy::node)
+                .toList();
     }
 
     public VmRecord withFailed(boolean failed) {

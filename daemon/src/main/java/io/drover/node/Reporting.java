@@ -19,6 +19,7 @@ import io.drover.model.NodeReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalNote;
 import io.drover.model.RenewalSeen;
+import io.drover.model.ReplicationRole;
 import io.drover.model.ResourceReport;
 import io.drover.model.StorageFacts;
 import io.drover.model.VmId;
@@ -321,7 +322,9 @@ final class Reporting {
                     keeper.waitsFor(guest.vm()),
                     keeper.isWarmingUp(guest.vm()),
                     guest.vitals(),
-                    guest.isReplica() ? "" : guest.hypervisorId()));
+                    guest.isReplica() && guest.replicationRole() != ReplicationRole.PROMOTED
+                            ? ""
+                            : guest.hypervisorId()));
         }
         return new NodeReport(
                 self.id(),

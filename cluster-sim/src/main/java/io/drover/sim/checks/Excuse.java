@@ -14,6 +14,7 @@ public enum Excuse {
     LEFT_RUNNING("a drain leaves VMs on its host that it was told to leave, or that may not go"),
     STOPPED_BY_A_PERSON("a VM stays off in a cluster that somebody has disarmed or stopped"),
     HANDLED_BY_A_PERSON("a VM stays as somebody has left it: saved, paused, moved or removed"),
+    CONFLICTING_COPY("somebody has started a copy of a VM, and has yet to choose between them"),
     STARTED_ONLY_BY_A_PERSON("a VM's care or priority leaves its start to a person"),
     FAILS_BY_ITSELF("a VM has itself failed more often than its limits allow, and its next retry is not due yet"),
     NO_ROOM("no host has room for a VM, or its rules forbid each"),

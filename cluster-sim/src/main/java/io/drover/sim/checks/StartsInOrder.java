@@ -62,6 +62,7 @@ final class StartsInOrder extends Invariant {
                 .isPresent();
         return vm.desired() == DesiredState.RUNNING
                 && !vm.failed()
+                && !vm.isBlockedByCopy()
                 && !isInMemory
                 && vm.stopRequest().isEmpty()
                 && vm.spec().isProtected()

@@ -11,6 +11,7 @@ import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.world.Outsider;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -51,10 +52,26 @@ final class Meddling {
         };
     }
 
+    /** Starts a copy beside its VM, or around the time when the VM goes down. */
+    private List<Scenario.Moment> runningCopy(VmId vm, NodeId node, long at) {
+        long startAt = at + chance.length() / 4;
+        List<Scenario.Moment> all = new ArrayList<>(List.of(
+                at(at, new Act.Copy(vm, node, dice.chance(0.5))), at(startAt, new Act.RunCopy(vm, node, true))));
+        if (dice.chance(0.4)) {
+            all.addAll(chance.pair(at, new Act.Press(vm, Outsider.Button.TURN_OFF), new Act.Start(vm)));
+        } else if (dice.chance(0.5)) {
+            all.add(at(startAt + chance.length(), new Act.GuestCrash(vm)));
+        }
+        if (dice.chance(0.3)) {
+            all.add(at(startAt + chance.length(), new Act.RunCopy(vm, node, false)));
+        }
+        return all;
+    }
+
     /** Returns one deed, and what usually follows it. */
     List<Scenario.Moment> of(VmId vm, NodeId node, long at) {
         Act start = new Act.Press(vm, Outsider.Button.START);
-        return switch (dice.below(12)) {
+        return switch (dice.below(14)) {
             case 0 -> chance.pair(at, new Act.Press(vm, Outsider.Button.TURN_OFF), start);
             case 1 -> chance.pair(at, new Act.Press(vm, Outsider.Button.SAVE), start);
             case 2 -> chance.pair(at, new Act.Press(vm, Outsider.Button.PAUSE), start);
@@ -64,6 +81,7 @@ final class Meddling {
             case 6 -> List.of(at(at, new Act.Copy(vm, node, dice.chance(0.5))));
             case 7 -> chance.pair(at, new Act.PassThrough(vm, true), new Act.PassThrough(vm, false));
             case 8 -> chance.pair(at, new Act.MoveByHand(vm, node), new Act.MoveByHand(vm, chance.node()));
+            case 9, 10 -> runningCopy(vm, node, at);
             default -> List.of(at(at, new Act.MoveByHand(vm, node)));
         };
     }

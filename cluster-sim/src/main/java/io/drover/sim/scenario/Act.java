@@ -181,6 +181,9 @@ public sealed interface Act {
     /** Somebody registers a replica or a restored backup of a VM on another host. */
     record Copy(VmId vm, NodeId node, boolean isReplica) implements Outside {}
 
+    /** Somebody starts such a copy, or turns it off. */
+    record RunCopy(VmId vm, NodeId node, boolean isOn) implements Outside {}
+
     /** Somebody gives a VM a disk of its host, or takes that away. */
     record PassThrough(VmId vm, boolean isAttached) implements Outside {}
 
@@ -299,6 +302,9 @@ public sealed interface Act {
 
     /** Clears a node's hardware faults. */
     record ClearFaults(NodeId node) implements Command {}
+
+    /** Choose the copy of a VM that a node has. */
+    record Keep(VmId vm, NodeId node) implements Command {}
 
     /** Dismiss a host's missed update. */
     record DismissMissedUpdate(NodeId node) implements Command {}

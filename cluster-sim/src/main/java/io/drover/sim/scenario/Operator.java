@@ -165,6 +165,7 @@ final class Operator {
                 cluster.world().ensemble().truth(RecordKind.VMS).stream()
                         .filter(this::isBarredByCheckpoints)
                         .map(vm -> new Act.Administer(vm.id(), remedyForCheckpoints(vm)));
+            case CONFLICTING_COPY -> vmOf(problem, view).stream().flatMap(vm -> keepOriginal(vm, view));
             case UPDATE_MISSED -> Stream.of(new Act.DismissMissedUpdate(new NodeId(problem.subject())));
             case NODE_QUARANTINED -> Stream.of(new Act.ClearQuarantine(new NodeId(problem.subject())));
             case VM_DOWN, VM_PAUSED -> vmOf(problem, view).stream().flatMap(this::start);
@@ -177,6 +178,15 @@ final class Operator {
                         ? Stream.of(new Act.ClearFaults(new NodeId(problem.subject())))
                         : Stream.empty();
         };
+    }
+
+    private static Stream<Act> keepOriginal(VmRecord vm, ClusterView view) {
+        Stream<NodeId> home = Stream.concat(vm.phase().node().stream(), view.nodes().keySet().stream())
+                .filter(node -> vm.copyOn(node).isEmpty())
+                .limit(1);
+        return Stream.concat(
+                vm.otherCopies().stream().map(copy -> new Act.RunCopy(vm.id(), copy.node(), false)),
+                home.map(node -> new Act.Keep(vm.id(), node)));
     }
 
     private Stream<Act> start(VmRecord vm) {

@@ -33,6 +33,7 @@ import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.ForceQuorumRequest;
+import io.drover.proto.v1.KeepVmRequest;
 import io.drover.proto.v1.MigrateVmRequest;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveRackRequest;
@@ -102,6 +103,13 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
                     ClusterServiceGrpc.getDismissMissedUpdatesMethod(),
                     DismissMissedUpdatesRequest.newBuilder()
                             .addNodes(dismiss.node().value()),
+                    context);
+        } else if (command instanceof Act.Keep keep) {
+            return of(
+                    ClusterServiceGrpc.getKeepVmMethod(),
+                    KeepVmRequest.newBuilder()
+                            .setVm(keep.vm().value())
+                            .setNode(keep.node().value()),
                     context);
         } else if (command instanceof Act.RemoveNode remove) {
             return of(

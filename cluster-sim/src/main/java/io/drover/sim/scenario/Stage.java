@@ -133,6 +133,8 @@ public final class Stage {
             outsider.backUp(act.vm(), backup.length().toNanos(), backup.saves());
         } else if (act instanceof Act.Copy copy) {
             outsider.copy(act.vm(), copy.node(), copy.isReplica());
+        } else if (act instanceof Act.RunCopy run) {
+            outsider.runCopy(act.vm(), run.node(), run.isOn());
         } else if (act instanceof Act.PassThrough disk) {
             outsider.passThrough(act.vm(), disk.isAttached());
         } else if (act instanceof Act.Rename) {

@@ -157,6 +157,7 @@ final class Steps {
         add("resizeByHand", Act.Resize.class, vm, Field.required("memory", ScenarioValues.MEMORY));
         add("backup", Act.Backup.class, vm, time("for"), Field.flag("saves"));
         add("copy", Act.Copy.class, vm, node, Field.flag("replica"));
+        add("runCopy", Act.RunCopy.class, vm, node, Field.required("on", ValueKind.TRUTH));
         add(
                 "files",
                 Act.Administer.class,
@@ -206,6 +207,7 @@ final class Steps {
         add("confirmDead", Act.ConfirmDead.class, node, FORCE);
         add("clearQuarantine", Act.ClearQuarantine.class, node);
         add("clearFaults", Act.ClearFaults.class, node);
+        add("keep", Act.Keep.class, vm, node);
         add("dismissMissedUpdate", Act.DismissMissedUpdate.class, node);
         add("removeNode", Act.RemoveNode.class, node, FORCE);
         add("vote", Act.Vote.class, node, Field.required("voter", ValueKind.TRUTH), FORCE);

@@ -108,6 +108,8 @@ final class Unaided {
         boolean isNotFound = vm.has(OutsideAct.Kind.TAKEN_AWAY) && account.wasEverHandled();
         if (account.isHandled() || isNotFound || isAsItWasAdded(vm.id()) || isKeptByAPerson(vm)) {
             return Optional.of(Excuse.HANDLED_BY_A_PERSON);
+        } else if (vm.isBlockedByCopy() && cluster.world().outsider().hasStartedCopy(vm.id())) {
+            return Optional.of(Excuse.CONFLICTING_COPY);
         } else if (vm.failed() && awaitsRetry(vm)) {
             return Optional.of(Excuse.FAILS_BY_ITSELF);
         } else if (vm.spec().isWatched() || vm.spec().priority() == Priority.NO_AUTO_START || waitsForItsHost(vm)) {

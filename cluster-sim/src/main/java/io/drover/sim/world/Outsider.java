@@ -35,6 +35,7 @@ public final class Outsider {
     private final Map<VmId, NodeId> devices = new HashMap<>();
 
     private final Set<VmId> renamed = new HashSet<>();
+    private final Set<VmId> withStartedCopy = new HashSet<>();
     private final Bystanders bystanders;
 
     /** The buttons of a hypervisor's own console. */
@@ -191,6 +192,22 @@ public final class Outsider {
         if (host.machine.isAwake() && host.guest(vm) == null) {
             host.definitions().addCopy(vm, isReplica);
         }
+    }
+
+    /** Starts a host's copy of a VM, or turns it off. */
+    public void runCopy(VmId vm, NodeId node, boolean isOn) {
+        SimHypervisor host = world.machine(node).hypervisor();
+        if (host.machine.isAwake() && host.definitions().hasCopy(vm)) {
+            host.definitions().runCopy(vm, isOn);
+            if (isOn) {
+                withStartedCopy.add(vm);
+            }
+        }
+    }
+
+    /** Returns whether a copy of the VM has ever been started. */
+    public boolean hasStartedCopy(VmId vm) {
+        return withStartedCopy.contains(vm);
     }
 
     /** Removes all copies, bystanders and passed-through disks. */

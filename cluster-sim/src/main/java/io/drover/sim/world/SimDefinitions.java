@@ -12,7 +12,6 @@ import io.drover.model.Tie;
 import io.drover.model.VmId;
 import io.drover.model.VmSpec;
 import io.drover.model.VmTraits;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,8 +20,8 @@ import java.util.TreeMap;
 public final class SimDefinitions {
     private final SimHypervisor host;
 
-    /** The copies of VMs that are registered here, and whether each is a replica. */
-    private final Map<VmId, Boolean> copies = new TreeMap<>();
+    /** The copies of VMs that are registered here. */
+    private final Map<VmId, GuestStatus> copies = new TreeMap<>();
 
     SimDefinitions(SimHypervisor host) {
         this.host = host;
@@ -43,7 +42,23 @@ public final class SimDefinitions {
     }
 
     void addCopy(VmId vm, boolean isReplica) {
-        copies.put(vm, isReplica);
+        copies.putIfAbsent(
+                vm,
+                new GuestStatus(vm, GuestState.OFF, 0, false, "", identifierOf(vm), "copy on " + host.self, false)
+                        .withReplicationRole(isReplica ? ReplicationRole.STANDBY : ReplicationRole.NONE));
+    }
+
+    /** Starts a copy or turns it off. Starting a replica fails it over. */
+    void runCopy(VmId vm, boolean isOn) {
+        copies.computeIfPresent(
+                vm,
+                (unused, copy) -> copy.withState(isOn ? GuestState.RUNNING : GuestState.OFF)
+                        .withReplicationRole(
+                                isOn && copy.isReplica() ? ReplicationRole.PROMOTED : copy.replicationRole()));
+    }
+
+    void powerLost() {
+        copies.replaceAll((vm, copy) -> copy.withState(GuestState.OFF));
     }
 
     boolean hasCopy(VmId vm) {
@@ -55,12 +70,8 @@ public final class SimDefinitions {
     }
 
     /** Returns the copies. They have the names and identifiers of their VMs, and files of their own. */
-    List<GuestStatus> copies() {
-        List<GuestStatus> all = new ArrayList<>();
-        copies.forEach((vm, isReplica) -> all.add(
-                new GuestStatus(vm, GuestState.OFF, 0, false, "", identifierOf(vm), "copy on " + host.self, false)
-                        .withReplicationRole(isReplica ? ReplicationRole.STANDBY : ReplicationRole.NONE)));
-        return all;
+    public List<GuestStatus> copies() {
+        return List.copyOf(copies.values());
     }
 
     /** Returns a VM with what its host says about it, as it is recorded when it is added. */

@@ -425,6 +425,7 @@ public final class SimHypervisor {
 
     /** Kills all guests at once. Saved guests survive the reboot, and so do registrations. */
     void powerLost() {
+        definitions.powerLost();
         for (Guest guest : List.copyOf(guests.values())) {
             guest.busyWith = "";
             boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);

@@ -90,6 +90,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getRemoveRackMethod(),
                 ClusterServiceGrpc.getAddVmMethod(),
                 ClusterServiceGrpc.getRemoveVmMethod(),
+                ClusterServiceGrpc.getKeepVmMethod(),
                 ClusterServiceGrpc.getSetVmMethod(),
                 HostServiceGrpc.getLeaveMethod(),
                 RehearsalServiceGrpc.getRehearseMethod(),

@@ -8,6 +8,7 @@ import io.drover.model.FaultCatalog;
 import io.drover.model.FaultGroup;
 import io.drover.model.FaultKind;
 import io.drover.model.FaultTitles;
+import io.drover.model.NodeId;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.FaultMessages;
@@ -64,6 +65,7 @@ final class Headline {
                 .put("toDo", FaultCatalog.toDo(lead))
                 .put("vmCount", vms.size());
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
+        lead.nodes().stream().map(NodeId::value).forEach(cause.putArray("nodes")::add);
         // What keeps VMs down is not folded away.
         Optional<Fault> waiting = group.all()
                 .filter(problem -> problem.kind() == FaultKind.VM_DOWN)

@@ -19,6 +19,7 @@ import io.drover.model.NodeMode;
 import io.drover.model.NodeState;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
+import io.drover.model.OtherCopy;
 import io.drover.model.OutsideAct;
 import io.drover.model.Priority;
 import io.drover.model.Purpose;
@@ -69,6 +70,8 @@ public final class Enums {
             new EnumMapping<>(Tie.class, io.drover.proto.v1.Tie.class);
     public static final EnumMapping<Need.Kind, io.drover.proto.v1.NeedKind> NEED_KIND =
             new EnumMapping<>(Need.Kind.class, io.drover.proto.v1.NeedKind.class);
+    public static final EnumMapping<OtherCopy.State, io.drover.proto.v1.OtherCopyState> OTHER_COPY =
+            new EnumMapping<>(OtherCopy.State.class, io.drover.proto.v1.OtherCopyState.class);
     public static final EnumMapping<OutsideAct.Kind, io.drover.proto.v1.OutsideActKind> OUTSIDE_ACT =
             new EnumMapping<>(OutsideAct.Kind.class, io.drover.proto.v1.OutsideActKind.class);
     public static final EnumMapping<HandleAccess.Status, io.drover.proto.v1.HandleAccess> HANDLE_ACCESS =

@@ -1,10 +1,13 @@
 package io.drover.coordination.codec;
 
+import io.drover.model.CopyReport;
 import io.drover.model.DiskAccess;
 import io.drover.model.FailoverFacts;
 import io.drover.model.HostAbilities;
+import io.drover.model.Labelled;
 import io.drover.model.LocalFolder;
 import io.drover.model.Need;
+import io.drover.model.ReplicationRole;
 import io.drover.model.ShareReach;
 import io.drover.model.VmId;
 import io.drover.model.VmTraits;
@@ -58,6 +61,7 @@ public final class TraitsCodec {
         }
         host.replications().forEach((guid, copy) -> message.putReplications(guid, ReplicationCodec.toProto(copy)));
         host.copies().forEach(vm -> message.addCopies(vm.value()));
+        host.copyReports().forEach((vm, copy) -> message.putCopyReports(vm.value(), toProto(copy)));
         host.retired().forEach((vm, why) -> message.putRetired(vm.value(), why));
         host.localFolder()
                 .ifPresent(folder -> message.setLocalFolder(folder.path()).setLocalFree(folder.free()));
@@ -83,6 +87,8 @@ public final class TraitsCodec {
                                 disk -> Enums.DISK_ACCESS.find(disk.getValue()).orElse(DiskAccess.UNKNOWN))),
                 Set.copyOf(message.getUnreadList()),
                 message.getCopiesList().stream().map(VmId::new).collect(Collectors.toSet()),
+                message.getCopyReportsMap().entrySet().stream()
+                        .collect(Collectors.toMap(each -> new VmId(each.getKey()), each -> fromProto(each.getValue()))),
                 message.getRetiredMap().entrySet().stream()
                         .collect(Collectors.toMap(each -> new VmId(each.getKey()), Map.Entry::getValue)),
                 message.getLocalFolder().isEmpty()
@@ -105,6 +111,22 @@ public final class TraitsCodec {
                                 .setTime(Times.toProto(share.getValue().time()))
                                 .build())
                         .toList();
+    }
+
+    private static io.drover.proto.v1.CopyReport toProto(CopyReport copy) {
+        return io.drover.proto.v1.CopyReport.newBuilder()
+                .setState(Enums.GUEST_STATE.toProto(copy.state()))
+                .setDefinition(copy.definition())
+                .setReplicationRole(copy.role().label())
+                .build();
+    }
+
+    private static CopyReport fromProto(io.drover.proto.v1.CopyReport message) {
+        return new CopyReport(
+                Enums.GUEST_STATE.fromProto(message.getState()),
+                message.getDefinition(),
+                Labelled.find(ReplicationRole.class, message.getReplicationRole())
+                        .orElse(ReplicationRole.UNKNOWN));
     }
 
     private static ShareReach fromProto(io.drover.proto.v1.ShareReach message) {

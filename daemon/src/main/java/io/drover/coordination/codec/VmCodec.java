@@ -7,6 +7,7 @@ import io.drover.model.MigrationResult;
 import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.OtherCopy;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.SavedState;
@@ -58,6 +59,11 @@ public final class VmCodec {
                         .setAt(Times.toProto(last.at()))
                         .setByUserLimit(last.isByUserLimit())
                         .setCount(last.count()));
+        vm.otherCopies()
+                .forEach(copy -> message.addOtherCopiesBuilder()
+                        .setNode(copy.node().value())
+                        .setState(Enums.OTHER_COPY.toProto(copy.state()))
+                        .setSince(Times.toProto(copy.since())));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.setSavedState(toProto(vm.savedState()));
         }
@@ -82,7 +88,15 @@ public final class VmCodec {
                         : Optional.empty(),
                 message.hasOutsideAct() ? Optional.of(fromProto(message.getOutsideAct())) : shutdownOf(message),
                 message.hasLastGiveUp() ? Optional.of(fromProto(message.getLastGiveUp())) : Optional.empty(),
-                fromProto(message.getSavedState()));
+                fromProto(message.getSavedState()),
+                message.getOtherCopiesList().stream().map(VmCodec::fromProto).toList());
+    }
+
+    private static OtherCopy fromProto(io.drover.proto.v1.OtherCopy message) {
+        return new OtherCopy(
+                new NodeId(message.getNode()),
+                Enums.OTHER_COPY.fromProto(message.getState()),
+                Times.fromProto(message.getSince()));
     }
 
     private static GiveUp fromProto(io.drover.proto.v1.GiveUp message) {

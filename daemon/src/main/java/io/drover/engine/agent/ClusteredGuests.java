@@ -126,7 +126,8 @@ final class ClusteredGuests {
         }
         // If somebody moved it back while this host is cut off, it would be paused for nothing.
         boolean isGone = core.followsOthers()
-                && vm.presence.isGone()
+                && (vm.presence.isGone()
+                        || (vm.guest() == null && vm.identity.copyReport().isPresent()))
                 && !record.phase().nodes().contains(core.self);
         boolean isListed = listed.contains(vm.id);
         return isListed && !isHeld && (isExempt(vm) || isGone) ? Optional.of(new Duty.Unlist()) : Optional.empty();

@@ -1,9 +1,13 @@
 package io.drover.engine.agent;
 
+import io.drover.model.CopyReport;
 import io.drover.model.DefinitionPath;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.OtherCopy;
 import io.drover.model.OutsideAct;
+import io.drover.model.ReplicationRole;
 import io.drover.model.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,6 +37,15 @@ final class GuestMatch {
 
     /** The definition on record when the guest last had it. That tells whether the guest or the record has moved on. */
     private String matched = "";
+
+    /** Whether the record names this host as the VM's owner or last owner, and lists no other copy here. */
+    private boolean isHome;
+
+    /** Whether an operator has chosen another host's copy over the one here. */
+    private boolean isRejected;
+
+    /** Whether the record lets this host run the VM. */
+    private boolean isNamed;
 
     GuestMatch(KnownRecord known, Presence presence) {
         this.known = known;
@@ -87,6 +100,14 @@ final class GuestMatch {
         expected = identifier;
     }
 
+    /** Notes what a new record says about this host. */
+    void follow(VmRecord record, NodeId self) {
+        isHome = record.phase().node().equals(Optional.of(self))
+                && record.copyOn(self).isEmpty();
+        isNamed = record.phase().nodes().contains(self);
+        isRejected = record.copyOn(self).filter(OtherCopy::isRejected).isPresent();
+    }
+
     /** Compares the guest with a new record. Returns whether it is another VM or a copy, and has been forgotten. */
     boolean dropIfMistaken() {
         if (guest == null) {
@@ -117,8 +138,16 @@ final class GuestMatch {
                     ? found.vm().isQualifiedBy(found.hypervisorId()) && expected.isEmpty()
                     : expected.isEmpty() || expected.equalsIgnoreCase(found.hypervisorId());
         }
-        if (found.isReplica() || !found.isOf(record.spec())) {
+        // The VM may come here after the rejected copy was deleted, and before the record says so.
+        boolean isRejectedCopy = isRejected && (!isNamed || found.hasOtherFilesThan(record.spec()));
+        if (isRejectedCopy || !found.isOf(record.spec())) {
             return false;
+        }
+        if (found.isReplica()) {
+            // A replica that an operator has kept stays one in Hyper-V until replication is reversed.
+            return isHome
+                    && found.replicationRole() == ReplicationRole.PROMOTED
+                    && !found.hasOtherFilesThan(record.spec());
         }
         if (!found.hasOtherFilesThan(record.spec())) {
             return true;
@@ -168,6 +197,11 @@ final class GuestMatch {
     /** Returns whether that copy is a registration of an earlier definition. */
     boolean hasRetired() {
         return lookalikes.state() == Lookalikes.State.RETIRED;
+    }
+
+    /** See {@link Lookalikes#report}. */
+    Optional<CopyReport> copyReport() {
+        return lookalikes.report();
     }
 
     /** See {@link Lookalikes#movedDefinition}. */

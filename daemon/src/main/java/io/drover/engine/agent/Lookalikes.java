@@ -1,8 +1,10 @@
 package io.drover.engine.agent;
 
+import io.drover.model.CopyReport;
 import io.drover.model.DefinitionPath;
 import io.drover.model.GuestStatus;
 import io.drover.model.VmRecord;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -24,6 +26,7 @@ final class Lookalikes {
 
     private State state = State.NONE;
     private boolean areReported;
+    private Optional<CopyReport> report = Optional.empty();
     private Optional<String> movedDefinition = Optional.empty();
 
     State state() {
@@ -52,6 +55,10 @@ final class Lookalikes {
                 .filter(copy -> record != null && isRetired(copy, record) && isMovedFrom(record, copy.definition()))
                 .map(GuestStatus::definition)
                 .findFirst();
+        report = copies.stream()
+                .filter(copy -> record != null && !isRetired(copy, record))
+                .map(copy -> new CopyReport(copy.state(), copy.definition(), copy.replicationRole()))
+                .max(Comparator.comparing(CopyReport::canTakeOver));
         boolean wereReported = areReported;
         areReported = record != null && state != State.NONE && state != State.RETIRED;
         return areReported && !wereReported;
@@ -75,6 +82,11 @@ final class Lookalikes {
     /** Returns the definition of a registration here, if that has directly replaced the one on record. */
     Optional<String> movedDefinition() {
         return movedDefinition;
+    }
+
+    /** Returns this host's replica or restored copy of the VM. */
+    Optional<CopyReport> report() {
+        return report;
     }
 
     boolean hasCopy() {

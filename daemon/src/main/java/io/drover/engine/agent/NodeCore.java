@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.model.ClusterSettings;
+import io.drover.model.CopyReport;
 import io.drover.model.FencingState;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
@@ -466,7 +467,12 @@ public final class NodeCore {
         core.vms.values().stream()
                 .filter(vm -> vm.identity.hasRetired())
                 .forEach(vm -> retired.put(vm.id, vm.whyNotRetired));
-        return surveys.abilities().withCopies(Set.copyOf(copies)).withRetired(retired);
+        Map<VmId, CopyReport> reports = new HashMap<>();
+        core.vms.values().forEach(vm -> vm.identity.copyReport().ifPresent(copy -> reports.put(vm.id, copy)));
+        return surveys.abilities()
+                .withCopies(Set.copyOf(copies))
+                .withCopyReports(reports)
+                .withRetired(retired);
     }
 
     /** Returns the VMs that have no guest here, because they wait for their files or their dependencies. */

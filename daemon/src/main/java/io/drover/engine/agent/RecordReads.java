@@ -132,9 +132,15 @@ final class RecordReads {
             return;
         }
         boolean wasAsked = vm.record() != null && vm.record().record().has(OutsideAct.Kind.FOUND);
+        boolean isNewOwner = found.record().phase().nodes().contains(core.self)
+                && (vm.record() == null
+                        || vm.record().record().generation() != found.record().generation());
         vm.keep(found, id, core.self);
         if (found.record().has(OutsideAct.Kind.FOUND) && !wasAsked) {
             core.touch(vm); // The answer must come from a poll that begins after the question.
+        }
+        if (isNewOwner && vm.identity.hasCopy() && !vm.identity.hasRetired()) {
+            core.touch(vm); // An operator may have made that copy the VM.
         }
         if (vm.identity.dropIfMistaken()) {
             core.touch(vm); // The next poll tells the two apart.

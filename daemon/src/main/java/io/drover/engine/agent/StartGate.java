@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-/** Whether a start keeps the start order. Only the coordinator knows, and its word holds for one try. */
+/** Whether a start keeps the start order, and passes the {@link CopyCheck}. Only the coordinator knows, and its word holds for one try. */
 final class StartGate {
     private enum State {
         /** A VM with dependencies has to ask before it starts. */

@@ -74,6 +74,9 @@ final class TrackedVm {
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;
 
+    /** The core's last id when the VM was last running, assigned or cleared to start here; 0 if it never was. See {@link CopyCheck}. */
+    long lastActiveId;
+
     private Stay stay = new Stay();
 
     TrackedVm(VmId id) {
@@ -89,6 +92,7 @@ final class TrackedVm {
             handOver.ownerChanged();
         }
         known.found(found, request, self);
+        identity.follow(found.record(), self);
         if (!(found.record().phase() instanceof Phase.Migrating)) {
             attempt.settled();
         }

@@ -61,6 +61,7 @@ final class UnrecordedRestarts {
                 && !core.isHostLeaving
                 && Duties.isToRun(record)
                 && record.outsideAct().isEmpty()
+                && !record.isBlockedByCopy()
                 && !record.spec().isWatched()
                 && core.settings.failover().isArmed(core.now);
     }

@@ -30,6 +30,7 @@ final class VmReconciler {
     private final StartQueue starts;
     private final OutsideActs outsideActs;
     private final HostRestart hostRestart;
+    private final CopyCheck copies;
     private final Surveys surveys;
     private final AilingGuests ailing;
 
@@ -59,6 +60,7 @@ final class VmReconciler {
         this.starts = starts;
         this.outsideActs = new OutsideActs(core, selfFencing);
         this.hostRestart = new HostRestart(core);
+        this.copies = new CopyCheck(core);
         this.surveys = surveys;
         this.ailing = ailing;
     }
@@ -97,6 +99,7 @@ final class VmReconciler {
             return;
         }
         vm.isEvaluatedAtEachPoll = false;
+        copies.observe(vm, seen.record());
         if (vm.is(GuestState.RUNNING)) {
             vm.runs(seen.record().spec(), core.now);
             if (!starts.hasNext()) {
@@ -136,6 +139,7 @@ final class VmReconciler {
             }
         }
         duty.filter(due -> !isStartOfAssigned(vm, seen, due) || mayClaim(vm, seen.record()))
+                .filter(due -> copies.allows(vm, seen.record(), due))
                 .filter(due ->
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
                 .filter(due -> !isStart(due) || closing.mayOpen(vm, seen.record()))

@@ -20,6 +20,7 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.BalancePlanner;
+import io.drover.engine.coordinator.scheduling.automatic.CopyRecords;
 import io.drover.engine.coordinator.scheduling.automatic.CutOffVms;
 import io.drover.engine.coordinator.scheduling.automatic.Evacuations;
 import io.drover.engine.coordinator.scheduling.automatic.Failback;
@@ -67,6 +68,7 @@ public final class Coordinator {
         VoterSpread.advance(round);
         Quarantine.advance(round);
         PowerCycles.advance(round);
+        CopyRecords.advance(round);
         Failover.release(round);
         Strays.advance(round);
         GuestShutdowns.advance(round);

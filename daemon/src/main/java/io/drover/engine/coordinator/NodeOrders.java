@@ -22,7 +22,7 @@ import java.util.TreeSet;
  * @param orphans the node's VMs that have yet to start, and whose former host is still proved dead
  * @param separations the node's VMs whose definition another host has registered too
  * @param windows what its Windows failover cluster is to do
- * @param cleared the node's VMs that have waited for their dependencies, and may start now
+ * @param cleared the node's VMs that have waited for their dependencies or for a check of other copies, and may start now
  * @param resets the node's guests that are to be reset, if they are still silent
  * @param identifiers which guest each of these names means; see {@link GuestNames}
  */

@@ -199,6 +199,12 @@ export const stop = (vms) =>
     { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
   ]);
 
+export const keepCopy = (vm, node) =>
+  administer("Keep", `${vm} on ${node}`, "KeepVm", () => ({ vm, node }), [], {
+    text: `Keep ${vm} on ${node}`,
+    about: "The other copy is neither turned off nor deleted. Turn it off first.",
+  });
+
 export const addVms = (found) =>
   forEach(
     "administrator",

@@ -14,6 +14,7 @@ const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : li
 const BY_REMEDY = {
   arm: actions.arm,
   restore: actions.arm,
+  choose_copy: (vm, { nodes }) => nodes.map((node) => actions.keepCopy(vm, node)),
   clear_quarantine: actions.clearQuarantine,
   resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
   clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
@@ -50,7 +51,7 @@ function nextStep({ remedy, toDo, vmCount }, hasButton) {
 
 /** Returns why the first VM waits, why a drain has left it, or why the first host was not updated. */
 function reason({ kind, subject, why, details }, { operations }) {
-  if (kind === "update_missed") return details[0];
+  if (kind === "update_missed" || kind === "conflicting_copy") return details[0];
   const drain = kind === "drain_failed" && operations.find((each) => each.kind === "Drain" && each.node === subject);
   const left = drain && drain.steps.find((step) => step.state === "Failed");
   return left ? `${left.vm} stays: ${left.message}` : why;

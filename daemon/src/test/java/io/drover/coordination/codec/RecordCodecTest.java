@@ -99,6 +99,7 @@ class RecordCodecTest {
                         .getShutDownAt())
                 .setLastGiveUp(givenUp.getLastGiveUp())
                 .setSavedState(givenUp.getSavedState())
+                .addAllOtherCopies(givenUp.getOtherCopiesList())
                 .build();
         Stream.of(
                         both,

@@ -40,6 +40,7 @@ import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationState;
 import io.drover.model.OperationStep;
+import io.drover.model.OtherCopy;
 import io.drover.model.OutsideAct;
 import io.drover.model.Phase;
 import io.drover.model.PlacementPolicy;
@@ -147,12 +148,14 @@ final class Samples {
                 Optional.of(new OutsideAct(
                         OutsideAct.Kind.SAVED, new NodeId("hv2"), Optional.of(Instant.parse("2030-01-01T00:00:00Z")))),
                 Optional.empty(),
-                SavedState.UNKNOWN);
+                SavedState.UNKNOWN,
+                List.of());
     }
 
     static VmRecord givenUpVm() {
         return VmRecord.added(spec(), DesiredState.RUNNING)
                 .givenUp(new GiveUp(AT, true, 2))
+                .withOtherCopies(List.of(new OtherCopy(HV2, OtherCopy.State.CONFLICTING, AT)))
                 .withSavedState(SavedState.BY_DROVER.withRefusal(HV2));
     }
 

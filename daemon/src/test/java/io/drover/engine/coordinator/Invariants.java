@@ -168,6 +168,13 @@ final class Invariants {
         }
     }
 
+    /** The new owner has its own files, and the record keeps the original as another copy. */
+    private static boolean isReplacedByCopy(VmRecord before, VmRecord next) {
+        return next.phase().node().flatMap(before::copyOn).isPresent()
+                && before.phase().node().flatMap(next::copyOn).isPresent()
+                && !next.spec().definition().equals(before.spec().definition());
+    }
+
     private void onlyLegal(VmRecord before, VmRecord next) {
         boolean legal = before.phase().equals(next.phase())
                 || (before.phase() instanceof Phase.Placed placed
@@ -181,6 +188,7 @@ final class Invariants {
                 || (before.phase() instanceof Phase.Stopped
                         && next.phase() instanceof Phase.Placed placed
                         && isReportedRunning(placed, next.id()))
+                || isReplacedByCopy(before, next)
                 || isRecovery(before, next);
         if (!legal) {
             fail("the coordinator may not do this: " + before + " to " + next);

@@ -80,7 +80,9 @@ public final class Failover {
         NodeId owner = vm.phase().node().orElseThrow();
         Optional<NodeRecord> record =
                 Optional.ofNullable(round.view().nodes().get(owner)).map(NodeView::record);
+        // The owner of a released VM would turn off its paused guest, which an operator may yet choose.
         if (gone.contains(owner)
+                && !vm.isBlockedByCopy()
                 && record.filter(node -> StorageStay.applies(round.view(), node, vm))
                         .isEmpty()
                 && record.filter(node -> ShutdownStay.staysWith(round.view(), node, vm))

@@ -10,6 +10,7 @@ import io.drover.model.HealthLevel;
 import io.drover.model.HealthPolicy;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeReport;
+import io.drover.model.Obstacles;
 import io.drover.model.Shares;
 import io.drover.model.TimeOrder;
 import io.drover.model.Vitals;
@@ -73,6 +74,8 @@ public final class GuestResets {
         NodeView owner = view.node(vm.phase().node().orElseThrow()).orElseThrow();
         if (vm.spec().isWatched()) {
             return Optional.of("it is only watched");
+        } else if (vm.isBlockedByCopy()) {
+            return Optional.of(Obstacles.conflictingCopy(vm).why());
         } else if (vm.spec().resetAfter().isZero()) {
             return Optional.of("its resetAfter is 0");
         } else if (!view.settings().failover().isArmed(view.now())) {

@@ -47,6 +47,8 @@ public final class Intake {
             return RestartRequests.restart(view, restart);
         } else if (request instanceof Request.StopVm stop) {
             return VmRequests.stop(view, stop);
+        } else if (request instanceof Request.KeepVm keep) {
+            return KeepRequests.keep(view, keep);
         } else if (request instanceof Request.MigrateVm migrate) {
             return MigrateRequests.migrate(view, migrate);
         } else if (request instanceof Request.SetVm set) {

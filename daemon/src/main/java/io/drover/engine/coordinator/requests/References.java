@@ -44,6 +44,8 @@ public final class References {
             return new Request.RestartVm(context, vm(view, restart.vm()));
         } else if (request instanceof Request.StopVm stop) {
             return new Request.StopVm(context, vm(view, stop.vm()), stop.turnOff());
+        } else if (request instanceof Request.KeepVm keep) {
+            return new Request.KeepVm(context, vm(view, keep.vm()), nodeInAnyCase(view, keep.node()));
         } else if (request instanceof Request.MigrateVm move) {
             return new Request.MigrateVm(
                     context, vm(view, move.vm()), node(view, move.target()), move.kind(), move.storage());

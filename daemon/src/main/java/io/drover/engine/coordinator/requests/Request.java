@@ -108,6 +108,9 @@ public sealed interface Request {
     /** Shuts a running VM down and starts it again. */
     record RestartVm(Context context, VmId vm) implements Request {}
 
+    /** Chooses the copy on a node over the VM's other copies. */
+    record KeepVm(Context context, VmId vm, NodeId node) implements Request {}
+
     /**
      * Move a VM and the VMs that must stay with it.
      *

@@ -11,6 +11,8 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.DesiredState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -71,6 +73,10 @@ final class RestartRequests {
 
     /** A restart must not shut down a VM that would then stay off. */
     private static Optional<Verdict> unlessStartable(Round round, String what, VmRecord vm) {
+        if (vm.isBlockedByCopy()) {
+            Obstacle conflict = Obstacles.conflictingCopy(vm);
+            return Optional.of(Verdicts.refused(what, conflict.why(), conflict.remedy()));
+        }
         NodeView host = round.view().node(vm.phase().node().orElseThrow()).orElseThrow();
         return NodeStates.closed(host, round.view())
                 .map(why -> Verdicts.refused(

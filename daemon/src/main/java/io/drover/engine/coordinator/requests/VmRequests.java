@@ -23,6 +23,8 @@ import io.drover.model.GuestState;
 import io.drover.model.LeaseState;
 import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.Operation;
 import io.drover.model.OperationKind;
 import io.drover.model.OperationStep;
@@ -146,6 +148,10 @@ final class VmRequests {
         }
         if (untouchable.isPresent()) {
             return untouchable.get();
+        }
+        if (vm.isBlockedByCopy()) {
+            Obstacle conflict = Obstacles.conflictingCopy(vm);
+            return Verdicts.refused(what, conflict.why(), conflict.remedy());
         }
         boolean isAtRest = vm.phase() instanceof Phase.Stopped
                 || vm.has(OutsideAct.Kind.SAVED)

@@ -51,6 +51,7 @@ public record Diagnosis(
         for (VmRecord vm : view.vms().values()) {
             VmStates.Condition condition = states.of(vm);
             conditions.put(vm.id(), condition);
+            VmProblems.ofCopies(vm, view).ifPresent(problems::add);
             VmProblems.of(vm, condition, since.apply(vm.id()).orElse(view.since()), view)
                     .ifPresent(problems::add);
             if (condition.state() == VmState.RUNNING && news.size() < CRASHES_MAX) {

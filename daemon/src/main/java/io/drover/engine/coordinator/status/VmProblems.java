@@ -3,12 +3,14 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.health.GuestResets;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.model.Care;
 import io.drover.model.Cause;
+import io.drover.model.CopyReport;
 import io.drover.model.DesiredState;
 import io.drover.model.Fault;
 import io.drover.model.FaultCatalog;
@@ -18,6 +20,7 @@ import io.drover.model.FeatureLevel;
 import io.drover.model.GuestReport;
 import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
+import io.drover.model.OtherCopy;
 import io.drover.model.Phase;
 import io.drover.model.Vitals;
 import io.drover.model.VmFailure;
@@ -42,10 +45,33 @@ final class VmProblems {
 
     /** Returns the worst problem of a VM that has been in its state since a time. */
     static Optional<Fault> of(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
+        if (condition.cause() == Cause.CONFLICTING_COPY && hasConflict(vm)) {
+            // The conflict is reported instead.
+            return Optional.empty();
+        }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
                 .or(() -> ofCare(vm))
                 .map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
+    }
+
+    /** Returns the problem of a VM with a conflicting copy, or with a rejected one that is running. */
+    static Optional<Fault> ofCopies(VmRecord vm, ClusterView view) {
+        if (hasConflict(vm)) {
+            return Optional.of(FaultCatalog.conflictingCopy(vm));
+        }
+        List<NodeId> running = vm.otherCopies().stream()
+                .filter(OtherCopy::isRejected)
+                .map(OtherCopy::node)
+                .filter(node -> CopyStates.report(view, vm, node)
+                        .filter(CopyReport::isRunning)
+                        .isPresent())
+                .toList();
+        return running.isEmpty() ? Optional.empty() : Optional.of(FaultCatalog.rejectedCopyRuns(vm, running));
+    }
+
+    private static boolean hasConflict(VmRecord vm) {
+        return vm.otherCopies().stream().anyMatch(copy -> copy.state() == OtherCopy.State.CONFLICTING);
     }
 
     /** Returns a VM's host, and the one that it went down with while it waits to run again. */

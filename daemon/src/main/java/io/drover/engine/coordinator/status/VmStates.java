@@ -31,6 +31,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,6 +40,9 @@ import org.jspecify.annotations.Nullable;
  * one view.
  */
 public final class VmStates {
+    private static final Set<VmState> NOT_RUNNING =
+            Set.of(VmState.OFF, VmState.SAVED, VmState.PAUSED, VmState.UNMONITORED);
+
     private final ClusterView view;
     private final Map<NodeId, NodeState> nodes = new HashMap<>();
     private @Nullable Round round;
@@ -83,6 +87,9 @@ public final class VmStates {
 
     public Condition of(VmRecord vm) {
         Found found = find(vm);
+        if (vm.isBlockedByCopy() && vm.desired() == DesiredState.RUNNING && NOT_RUNNING.contains(found.state)) {
+            return new Condition(found.state, Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm), found.waits);
+        }
         Why why = found.why.get();
         return new Condition(found.state, why.cause, why.message, found.waits);
     }
@@ -158,6 +165,15 @@ public final class VmStates {
         }
         GuestState state = guest.map(GuestReport::state).orElse(GuestState.OFF);
         GuestWait awaited = guest.map(GuestReport::awaited).orElse(GuestWait.NONE);
+        if (vm.isBlockedByCopy() && state == GuestState.OFF) {
+            return Found.waiting(Cause.CONFLICTING_COPY, () -> WaitReasons.forChoice(vm));
+        }
+        if (awaited.kind() == GuestWait.Kind.DEPENDENCIES
+                && !state.isInMemory()
+                && (state == GuestState.SAVED || vm.spec().startAfter().isEmpty())) {
+            return new Found(
+                    VmState.STARTING, Cause.WHEREABOUTS_UNKNOWN, () -> "checking that no other host runs a copy of it");
+        }
         if (awaited.isWaiting() && !state.isInMemory() && !vm.has(OutsideAct.Kind.SAVED)) {
             Cause cause = awaited.kind() == GuestWait.Kind.DEPENDENCIES ? Cause.DEPENDENCY : Cause.HELD_UP;
             return Found.waiting(cause, () -> "waiting for " + awaited.text());

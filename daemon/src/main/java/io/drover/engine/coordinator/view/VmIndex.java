@@ -149,6 +149,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 && !vm.failed()
                 && vm.stopRequest().isEmpty()
                 && vm.outsideAct().isEmpty()
+                && vm.otherCopies().isEmpty()
                 && !vm.spec().isCareProvisional();
     }
 
@@ -163,7 +164,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
 
     /**
      * Returns the VMs that have failed, are asked to stop, or are not placed or stopped as their desired state says.
-     * An act of others or a provisional care counts too.
+     * An act of others, another copy or a provisional care counts too.
      */
     public Collection<VmRecord> unsettled() {
         return unsettled.values();

@@ -90,13 +90,21 @@ public sealed interface Whereabouts {
     /** Finds where a VM is running. One that does not rely on a lease needs no node to promise one. */
     static Whereabouts of(ClusterView view, VmSpec vm, Optional<NodeId> last) {
         return Reports.runsOn(view, vm.id(), last)
-                .filter(unused -> vm.isUnleased())
+                .filter(node -> vm.isUnleased() && !hasCopy(view, vm.id(), node))
                 .flatMap(view::node)
                 .<Whereabouts>map(node -> new Runs(node.id(), node.record().incarnation()))
                 .orElseGet(() -> of(view, vm.id(), last));
     }
 
+    /** Until it has read the record, a new agent takes its host's copy for the VM. */
+    private static boolean hasCopy(ClusterView view, VmId vm, NodeId node) {
+        return view.vm(vm).flatMap(record -> record.copyOn(node)).isPresent();
+    }
+
     private static Whereabouts runs(ClusterView view, VmId vm, NodeView node, boolean isNew) {
+        if (hasCopy(view, vm, node.id())) {
+            return new RunsUnheld(node.id(), "runs it or a copy of it", false);
+        }
         Optional<GuestReport> guest = Reports.guest(view, vm, node.id());
         boolean isListed = guest.filter(GuestReport::isListed).isPresent();
         boolean isExpected = guest.filter(GuestReport::isExpected).isPresent();

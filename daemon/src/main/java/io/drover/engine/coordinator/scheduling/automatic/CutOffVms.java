@@ -63,7 +63,9 @@ public final class CutOffVms {
         view.findings().health().cutOffSince().forEach((vm, since) -> {
             if (HealthPolicy.isOver(view.settings().health().storageWait(), since, view.now())) {
                 round.vm(vm)
-                        .filter(record -> mayRestart(round, record) && !awaitsReconnect(view, record, since))
+                        .filter(record -> !record.isBlockedByCopy()
+                                && mayRestart(round, record)
+                                && !awaitsReconnect(view, record, since))
                         .ifPresent(due::add);
             }
         });

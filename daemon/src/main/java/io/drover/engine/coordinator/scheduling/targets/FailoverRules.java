@@ -24,6 +24,9 @@ public final class FailoverRules {
 
     /** Returns why a VM that is meant to fail over would not do so now. That passes, so its room is still kept. */
     public static Optional<Obstacle> setback(ClusterView view, VmRecord vm) {
+        if (vm.isBlockedByCopy()) {
+            return Optional.of(Obstacles.conflictingCopy(vm));
+        }
         if (vm.spec().isUnleased()) {
             return Optional.of(Obstacles.notUnderLease(vm.id()));
         }

@@ -91,6 +91,9 @@ public final class MovePlanner {
             NodeId source,
             Optional<NodeId> reserved) {
         VmRecord stored = round.vm(step.vm()).orElseThrow();
+        if (stored.isBlockedByCopy() && step.kind() != MoveKind.LIVE) {
+            return new Blocked(Obstacles.conflictingCopy(stored));
+        }
         VmRecord vm = stored.withSpec(moving(stored.spec(), step));
         if (reserved.isPresent()
                 && Destinations.toMove(round, hosts, vm, source, List.of(), reserved) instanceof Choice.Chosen there) {

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
@@ -56,9 +57,13 @@ public final class StartOrder {
             return waiting;
         }
         Round round = new Round(cluster.get());
+        // Only a start from disk keeps the start order.
+        List<VmId> saved = report.guestsThat(guest -> guest.state() == GuestState.SAVED);
         return waiting.stream()
                 .filter(name -> round.vm(name)
-                        .filter(vm -> awaited(round, vm.spec()).isEmpty())
+                        .filter(vm -> saved.contains(name)
+                                || awaited(round, vm.spec()).isEmpty())
+                        .filter(vm -> CopyStates.allowStart(round.view(), vm))
                         .isPresent())
                 .toList();
     }
@@ -67,7 +72,7 @@ public final class StartOrder {
         boolean isComing = vm.phase() instanceof Phase.Stopped
                 ? StartWishes.startsByItself(round, vm)
                 : (vm.phase() instanceof Phase.Assigned || isAbsent(round.view(), vm)) && !waitsForItsHost(round, vm);
-        if (isComing) {
+        if (isComing && !vm.isBlockedByCopy()) {
             return Optional.of(" does not run yet");
         }
         return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();

@@ -45,6 +45,9 @@ public final class StartWishes {
 
     /** Returns why the cluster must not start a VM that should run. The reason begins with {@code waiting}. */
     static Optional<String> withheld(VmRecord vm) {
+        if (vm.isBlockedByCopy()) {
+            return Optional.of(WaitReasons.forChoice(vm));
+        }
         if (vm.has(OutsideAct.Kind.TAKEN_AWAY)) {
             return Optional.of("waiting to be found: somebody has moved or removed it from "
                     + vm.outsideAct().orElseThrow().node()

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.GiveUps;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -136,10 +137,22 @@ public final class Starts {
                     Cause.WHEREABOUTS_UNKNOWN,
                     "waiting for " + behind.get() + ", which wrote that it is off, to report that too");
         }
+        if (vm.isBlockedByCopy()) {
+            return new Answer.Waits(Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm));
+        }
         Optional<String> withheld = StartWishes.withheld(vm);
         if (withheld.isPresent()) {
             return new Answer.Waits(
                     vm.has(OutsideAct.Kind.TAKEN_AWAY) ? Cause.OUTSIDE_ACT : Cause.MANUAL_START, withheld.get());
+        }
+        Optional<NodeId> awaited = vm.otherCopies().isEmpty()
+                ? Optional.empty()
+                : CopyStates.awaitedHost(round.view(), vm)
+                        .filter(node -> vm.copyOn(node).isPresent());
+        if (awaited.isPresent()) {
+            return new Answer.Waits(
+                    Cause.WHEREABOUTS_UNKNOWN,
+                    "waiting for " + awaited.get() + " to report whether its copy is running");
         }
         boolean asked = StartWishes.isAskedFor(round, vm.id());
         if (!asked && !round.isArmed()) {

@@ -5,6 +5,8 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
+import io.drover.model.Obstacle;
+import io.drover.model.Obstacles;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import java.util.List;
@@ -14,6 +16,12 @@ import java.util.stream.Collectors;
 /** Messages that explain why a VM that should be running is waiting. */
 public final class WaitReasons {
     private WaitReasons() {}
+
+    /** Returns the reason for a VM that another copy keeps from starting. */
+    public static String forChoice(VmRecord vm) {
+        Obstacle conflict = Obstacles.conflictingCopy(vm);
+        return "waiting for an operator: " + conflict.why() + "; " + conflict.remedy();
+    }
 
     /** Explains that none of a VM's possible owners accepts VMs; empty if one does. */
     static Optional<String> forOwner(ClusterView view, VmRecord vm) {

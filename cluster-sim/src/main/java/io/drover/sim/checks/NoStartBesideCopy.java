@@ -1,0 +1,104 @@
+package io.drover.sim.checks;
+
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.OtherCopy;
+import io.drover.model.VmId;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Machine;
+import io.drover.sim.world.Truth;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Drover does not start a VM while a copy runs in its place, unless an operator has rejected that copy. This goes by what
+ * the hypervisors do, and applies once the copy's host has had time to report it.
+ */
+final class NoStartBesideCopy extends Invariant {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** Nanoseconds to notice and record a copy, and to finish a start that had begun. */
+    private static final long LAG = 8 * SECOND;
+
+    /** The same, while messages, calls and writes are delayed. */
+    private static final long LAG_WITH_FAULTS = 25 * SECOND;
+
+    private record Copy(VmId vm, NodeId host) {}
+
+    private final Executions executions;
+    private Set<Copy> running = Set.of();
+
+    /** The copies that run in their VM's place, each with the time since which its host has been in contact. */
+    private final Map<Copy, Long> replacing = new LinkedHashMap<>();
+
+    /** Those that Drover must know about, whatever happens to agents and networks afterwards. */
+    private final Set<Copy> known = new LinkedHashSet<>();
+
+    NoStartBesideCopy(SimCluster cluster, Executions executions, Judgements judgements) {
+        super("no start beside a copy", cluster, judgements);
+        this.executions = executions;
+    }
+
+    @Override
+    void look(long now) {
+        Set<Copy> before = running;
+        running = new HashSet<>();
+        for (Machine machine : cluster.world().machines()) {
+            for (GuestStatus guest : machine.hypervisor().definitions().copies()) {
+                if (guest.state() == GuestState.RUNNING) {
+                    Copy copy = new Copy(guest.vm(), machine.id());
+                    running.add(copy);
+                    if (!guest.isReplica() && !executions.hosts(guest.vm()).isEmpty()) {
+                        replacing.remove(copy);
+                    } else if (!before.contains(copy)) {
+                        replacing.put(copy, now);
+                    }
+                }
+            }
+        }
+        replacing.keySet().removeIf(this::isOver);
+        known.removeIf(this::isOver);
+        replacing.replaceAll((copy, since) -> known.contains(copy) || isInContact(copy.host) ? since : now);
+        replacing.forEach((copy, since) -> {
+            if (now - since > (cluster.world().isFair() ? LAG : LAG_WITH_FAULTS) && known.add(copy)) {
+                judges();
+            }
+        });
+    }
+
+    private boolean isOver(Copy copy) {
+        return !running.contains(copy)
+                || executions
+                        .record(copy.vm)
+                        .filter(vm -> vm.copyOn(copy.host)
+                                .filter(OtherCopy::isRejected)
+                                .isEmpty())
+                        .isEmpty();
+    }
+
+    private boolean isInContact(NodeId host) {
+        return cluster.coordinator()
+                .filter(agent -> agent.machine().agent().isResponsive())
+                .flatMap(agent -> agent.node().seat().view())
+                .filter(view -> view.settings().featureLevel() >= FeatureLevel.OTHER_COPIES)
+                .flatMap(view -> view.node(host).filter(node -> NodeStates.of(node, view) == NodeState.UP))
+                .isPresent();
+    }
+
+    @Override
+    void changes(Truth.Change change) {
+        if (change.after().isExecuting() && !change.before().isInMemory() && !change.isLate()) {
+            known.stream()
+                    .filter(copy -> copy.vm.equals(change.vm()) && !isOver(copy))
+                    .forEach(copy -> broken(copy.vm + " " + change.why() + " on " + change.host()
+                            + ", although a copy runs in its place on " + copy.host));
+        }
+    }
+}

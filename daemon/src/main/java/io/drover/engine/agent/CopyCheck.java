@@ -1,0 +1,50 @@
+package io.drover.engine.agent;
+
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.Phase;
+import io.drover.model.VmRecord;
+
+/**
+ * Keeps an owner from starting a VM whose place a replica or restored copy has taken. The record usually says so. But
+ * while this host was away, there may have been no coordinator to write it. So the first start after a boot, a rejoin or a lost
+ * lease also asks the coordinator.
+ */
+final class CopyCheck {
+    private final CoreState core;
+
+    CopyCheck(CoreState core) {
+        this.core = core;
+    }
+
+    /** Notes that no question is needed for a VM that is running, or that the coordinator has just sent here. */
+    void observe(TrackedVm vm, VmRecord record) {
+        boolean isSentHere = !(record.phase() instanceof Phase.Placed)
+                && record.phase().nodes().contains(core.self);
+        if (isSentHere || vm.is(GuestState.RUNNING)) {
+            vm.lastActiveId = core.lastId();
+        }
+    }
+
+    /** Returns whether a duty may begin. If the coordinator has to be asked, the node's reports do so from now on. */
+    boolean allows(TrackedVm vm, VmRecord record, Duty duty) {
+        if (!(duty instanceof GuestCall call)) {
+            return true;
+        }
+        if (record.isBlockedByCopy()) {
+            boolean resumes = call.kind() == GuestCall.Kind.RESUME && Duties.isToRun(record);
+            return !call.isStart() && !resumes;
+        }
+        boolean mustAsk = call.isStart()
+                && core.hasRegistrations
+                && core.settings.featureLevel() >= FeatureLevel.OTHER_COPIES
+                && !core.lease.isFresh(vm.lastActiveId);
+        if (mustAsk && core.lease.mayBegin()) {
+            if (!vm.gate.pass()) {
+                return false;
+            }
+            vm.lastActiveId = core.lastId();
+        }
+        return true;
+    }
+}

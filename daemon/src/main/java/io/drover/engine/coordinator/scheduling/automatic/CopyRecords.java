@@ -1,0 +1,167 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.CopyStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.Care;
+import io.drover.model.CopyReport;
+import io.drover.model.DesiredState;
+import io.drover.model.EventKind;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.OtherCopy;
+import io.drover.model.Phase;
+import io.drover.model.Reason;
+import io.drover.model.ReplicationRole;
+import io.drover.model.SavedState;
+import io.drover.model.Severity;
+import io.drover.model.Tie;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Keeps the replicas and restored copies in the VMs' records current, so that a conflict outlasts any host or agent. */
+public final class CopyRecords {
+    private CopyRecords() {}
+
+    public static void advance(Round round) {
+        if (round.view().settings().featureLevel() < FeatureLevel.OTHER_COPIES) {
+            return;
+        }
+        Set<VmId> names = new TreeSet<>();
+        for (NodeView node : round.view().nodes().values()) {
+            names.addAll(node.abilities().copyReports().keySet());
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            if (!vm.otherCopies().isEmpty()) {
+                names.add(vm.id());
+            }
+        }
+        names.forEach(name -> round.vm(name).ifPresent(vm -> update(round, vm)));
+    }
+
+    private static void update(Round round, VmRecord vm) {
+        ClusterView view = round.view();
+        VmRecord next = vm.withOtherCopies(CopyStates.of(view, vm));
+        Optional<NodeId> primary = newPrimary(view, next);
+        if (primary.isPresent()) {
+            round.put(
+                    replacedByCopy(view, next, primary.get()),
+                    Set.of(primary.get()),
+                    Reason.of(
+                            Severity.INFO,
+                            EventKind.VM,
+                            vm.id(),
+                            "is now the copy on " + primary.get() + ", because replication was reversed"));
+        } else if (!next.otherCopies().equals(vm.otherCopies())) {
+            round.put(next, events(vm, next).toArray(Reason[]::new));
+        }
+    }
+
+    /** Returns the host of the primary copy, once the original has become its replica and no third copy conflicts. */
+    private static Optional<NodeId> newPrimary(ClusterView view, VmRecord vm) {
+        boolean isReversed = !(vm.phase() instanceof Phase.Migrating)
+                && vm.phase()
+                        .node()
+                        .filter(node -> hasRole(view, vm, node, ReplicationRole.STANDBY))
+                        .isPresent();
+        return vm.otherCopies().stream()
+                .map(OtherCopy::node)
+                .filter(node -> isReversed
+                        && hasRole(view, vm, node, ReplicationRole.PRIMARY)
+                        && vm.blockingHosts().stream().allMatch(node::equals))
+                .findFirst();
+    }
+
+    private static boolean hasRole(ClusterView view, VmRecord vm, NodeId node, ReplicationRole role) {
+        return CopyStates.report(view, vm, node)
+                .filter(copy -> copy.role() == role && !copy.definition().isEmpty())
+                .isPresent();
+    }
+
+    private static List<Reason> events(VmRecord before, VmRecord after) {
+        List<Reason> events = new ArrayList<>();
+        for (OtherCopy copy : after.otherCopies()) {
+            boolean isNew = !before.otherCopies().contains(copy);
+            if (isNew && copy.state() == OtherCopy.State.CONFLICTING) {
+                events.add(Reason.of(
+                        Severity.ERROR,
+                        EventKind.VM,
+                        after.id(),
+                        "has a conflicting copy on " + copy.node() + "; Drover starts neither until you choose one"));
+            } else if (isNew && copy.state() == OtherCopy.State.TEST) {
+                events.add(Reason.of(
+                        Severity.INFO,
+                        EventKind.VM,
+                        after.id(),
+                        "was running when its copy on " + copy.node() + " started, so that copy counts as a test"));
+            }
+        }
+        for (OtherCopy copy : before.otherCopies()) {
+            if (copy.state() == OtherCopy.State.CONFLICTING
+                    && !after.blockingHosts().contains(copy.node())) {
+                events.add(Reason.of(
+                        Severity.INFO, EventKind.VM, after.id(), "no longer has a conflicting copy on " + copy.node()));
+            }
+        }
+        return events;
+    }
+
+    /** Returns the record with all conflicting copies rejected. */
+    public static VmRecord withoutConflicts(VmRecord vm, Instant now) {
+        return vm.withOtherCopies(vm.otherCopies().stream()
+                .map(copy -> copy.blocksStart() ? copy.in(OtherCopy.State.REJECTED, now) : copy)
+                .toList());
+    }
+
+    /**
+     * Returns the record in which a host's copy is the VM, and the original is a rejected copy. The host must have a current
+     * {@linkplain CopyStates#report report} of it.
+     */
+    public static VmRecord replacedByCopy(ClusterView view, VmRecord vm, NodeId node) {
+        NodeView host = view.node(node).orElseThrow();
+        CopyReport report = CopyStates.report(view, vm, node).orElseThrow();
+        SortedMap<NodeId, OtherCopy> others = new TreeMap<>();
+        withoutConflicts(vm, view.now()).otherCopies().forEach(copy -> others.put(copy.node(), copy));
+        vm.phase()
+                .node()
+                .ifPresent(old -> others.putIfAbsent(old, new OtherCopy(old, OtherCopy.State.REJECTED, view.now())));
+        others.remove(node);
+        VmRecord assigned = vm.withOtherCopies(List.copyOf(others.values()))
+                .withSpec(specOfCopy(vm.spec(), host, report))
+                .withDesired(report.state().isInMemory() ? DesiredState.RUNNING : vm.desired())
+                .withSavedState(SavedState.UNKNOWN)
+                .withDrainedFrom(Optional.empty())
+                .forgiven()
+                .assignedTo(node);
+        // A host deletes the saved state of a VM that is merely assigned to it.
+        return report.state() == GuestState.OFF
+                ? assigned
+                : assigned.claimedBy(node, host.record().incarnation());
+    }
+
+    /** The copy counts as tied to its host until that host has described its disks. */
+    private static VmSpec specOfCopy(VmSpec original, NodeView host, CopyReport report) {
+        VmSpec spec = original.withDefinition(report.definition())
+                .withDisks(List.of())
+                .withUnleased(true)
+                .withLeaseSuspended(false)
+                .withTraits(
+                        VmTraits.UNKNOWN.withHost(host.abilities().computer()).withTies(List.of(Tie.LOCAL_FILES)));
+        // No lease covers a replica, so it must not fail over.
+        return report.role().isReplica()
+                ? spec.withCare(spec.care().atMost(Care.MOVED)).withCareProvisional(false)
+                : spec;
+    }
+}

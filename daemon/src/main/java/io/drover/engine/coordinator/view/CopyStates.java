@@ -1,0 +1,210 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.CopyReport;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestReport;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.OtherCopy;
+import io.drover.model.OtherCopy.State;
+import io.drover.model.OutsideAct;
+import io.drover.model.Phase;
+import io.drover.model.ReplicationRole;
+import io.drover.model.Vitals;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Derives the states of a VM's replicas and restored copies from its record and the hosts' reports. A copy conflicts if
+ * it is a promoted replica, or if it started while the VM was not known to run. A silent host neither creates a conflict
+ * with its copy nor ends one. Pure.
+ */
+public final class CopyStates {
+    /** A report that arrives this long after an event is based on a later poll. */
+    private static final Duration NEXT_POLL = Duration.ofSeconds(2);
+
+    /** How long an agent may take to match its guests with their records, after its start or a guest's arrival. */
+    private static final Duration MATCHING = Duration.ofSeconds(20);
+
+    private CopyStates() {}
+
+    /** Returns the copies that the VM's record should list now, by node name. */
+    public static List<OtherCopy> of(ClusterView view, VmRecord vm) {
+        if (view.settings().featureLevel() < FeatureLevel.OTHER_COPIES) {
+            return vm.otherCopies();
+        }
+        List<OtherCopy> copies = new ArrayList<>();
+        for (OtherCopy copy : vm.otherCopies()) {
+            if (!isGone(view, vm, copy)) {
+                copies.add(copy);
+            }
+        }
+        for (NodeView node : view.nodes().values()) {
+            if (node.abilities().copyReports().containsKey(vm.id())
+                    && vm.copyOn(node.id()).isEmpty()
+                    && report(view, vm, node.id()).isPresent()) {
+                copies.add(new OtherCopy(node.id(), State.IDLE, view.now()));
+            }
+        }
+        return copies.stream()
+                .map(copy -> report(view, vm, copy.node())
+                        .map(report -> copy.in(next(view, vm, copy, report), view.now()))
+                        .orElse(copy))
+                .map(copy -> copy.state() == State.UNDECIDED ? copy.in(decide(view, vm, copy), view.now()) : copy)
+                .sorted(Comparator.comparing(OtherCopy::node))
+                .toList();
+    }
+
+    /** Returns what a host that is in contact reports about its copy. */
+    public static Optional<CopyReport> report(ClusterView view, VmRecord vm, NodeId host) {
+        return view.node(host)
+                .filter(node -> isInContact(view, node))
+                .map(node -> node.abilities().copyReports().get(vm.id()))
+                .filter(report -> !isTheVm(vm, host, report));
+    }
+
+    /** A host reports the VM itself as a copy until it has read that the VM was moved or given to it. */
+    private static boolean isTheVm(VmRecord vm, NodeId host, CopyReport report) {
+        return vm.phase().nodes().contains(host)
+                && vm.copyOn(host).isEmpty()
+                && report.canTakeOver()
+                && (vm.phase() instanceof Phase.Migrating
+                        || report.definition().equalsIgnoreCase(vm.spec().definition()));
+    }
+
+    private static boolean isInContact(ClusterView view, NodeView node) {
+        return !NodeStates.isGone(node.record()) && NodeStates.isHeard(node, view.now());
+    }
+
+    /** Returns whether the copy was deleted, or has turned out to be the VM itself, moved with its files. */
+    private static boolean isGone(ClusterView view, VmRecord vm, OtherCopy copy) {
+        NodeView host = view.nodes().get(copy.node());
+        if (host == null) {
+            // Removing a host from the cluster does not stop its copy.
+            return !copy.blocksStart() && !view.isUnreadable(copy.node());
+        }
+        if (!isInContact(view, host)
+                || host.live().isEmpty()
+                || host.abilities().copyReports().containsKey(vm.id())) {
+            return false;
+        }
+        if (host.guest(vm.id()).isEmpty()) {
+            return !isNew(view, host) && !isRecent(view, copy.since());
+        }
+        // Until it has read the record, a host takes any guest of that name for the VM.
+        return host.report().orElseThrow().strays().containsKey(vm.id())
+                || (vm.phase().nodes().contains(host.id()) && !isNew(view, host));
+    }
+
+    private static State next(ClusterView view, VmRecord vm, OtherCopy copy, CopyReport report) {
+        if (!report.canTakeOver()) {
+            return State.IDLE;
+        }
+        if (report.role() == ReplicationRole.PROMOTED && !copy.isRejected()) {
+            return State.CONFLICTING;
+        }
+        return switch (copy.state()) {
+            case IDLE -> report.isRunning() ? started(view, vm, copy) : State.IDLE;
+            case TEST -> report.state() == GuestState.OFF ? State.IDLE : State.TEST;
+            case UNDECIDED, CONFLICTING -> copy.state();
+            case REJECTED -> report.isRunning() ? State.REJECTED : State.OUTDATED;
+            case OUTDATED -> {
+                if (!report.isRunning()) {
+                    yield State.OUTDATED;
+                }
+                yield worksAfter(view, vm, Instant.MIN) ? State.REJECTED : State.CONFLICTING;
+            }
+        };
+    }
+
+    /** If either host has been away, a VM that runs now may still have been down when its copy started. */
+    private static State started(ClusterView view, VmRecord vm, OtherCopy copy) {
+        boolean mayHaveStartedAtBoot =
+                vm.spec().isUnleased() && owners(view, vm).anyMatch(owner -> isNew(view, owner));
+        boolean wasRestarted = isNew(view, view.node(copy.node()).orElseThrow())
+                && vm.failures().stream().anyMatch(failure -> failure.at().isAfter(copy.since()));
+        return mayHaveStartedAtBoot || wasRestarted ? State.CONFLICTING : State.UNDECIDED;
+    }
+
+    /** The last report of a host that has just died still shows the VM running, so only a later one counts. */
+    private static State decide(ClusterView view, VmRecord vm, OtherCopy copy) {
+        if (worksAfter(view, vm, copy.since().plus(NEXT_POLL))) {
+            return State.TEST;
+        }
+        boolean mayBeMoving = vm.phase() instanceof Phase.Migrating || vm.has(OutsideAct.Kind.TAKEN_AWAY);
+        boolean isDown = owners(view, vm)
+                .allMatch(owner -> NodeStates.isGone(owner.record())
+                        || owner.guest(vm.id()).filter(guest -> !works(guest)).isPresent());
+        return (isDown && !mayBeMoving) || !isRecent(view, copy.since()) ? State.CONFLICTING : State.UNDECIDED;
+    }
+
+    private static boolean worksAfter(ClusterView view, VmRecord vm, Instant time) {
+        return owners(view, vm)
+                .filter(owner -> isInContact(view, owner)
+                        && owner.heard().orElseThrow().at().isAfter(time))
+                .anyMatch(
+                        owner -> owner.guest(vm.id()).filter(CopyStates::works).isPresent());
+    }
+
+    private static boolean works(GuestReport guest) {
+        return guest.state() == GuestState.RUNNING
+                && guest.vitals() != Vitals.STALLED
+                && guest.vitals() != Vitals.SILENT;
+    }
+
+    private static Stream<NodeView> owners(ClusterView view, VmRecord vm) {
+        return vm.phase().nodes().stream().flatMap(node -> view.node(node).stream());
+    }
+
+    private static boolean isNew(ClusterView view, NodeView node) {
+        return isRecent(view, SignsOfLife.knownSince(node, view));
+    }
+
+    private static boolean isRecent(ClusterView view, Instant time) {
+        return view.now().isBefore(time.plus(MATCHING));
+    }
+
+    /** Returns whether the VM's owner may start it: no copy conflicts, and every host that may run one has reported. */
+    public static boolean allowStart(ClusterView view, VmRecord vm) {
+        return awaitedHost(view, vm).isEmpty() && of(view, vm).stream().noneMatch(OtherCopy::blocksStart);
+    }
+
+    /** Returns another host that is about to report whether it runs a copy of the VM. */
+    public static Optional<NodeId> awaitedHost(ClusterView view, VmRecord vm) {
+        if (view.settings().featureLevel() < FeatureLevel.OTHER_COPIES
+                || vm.spec().definition().isEmpty()) {
+            return Optional.empty();
+        }
+        return view.nodes().values().stream()
+                .filter(node ->
+                        !node.record().witness() && !vm.phase().nodes().contains(node.id()) && isNew(view, node))
+                .filter(node -> isAwaited(view, vm, node))
+                .map(NodeView::id)
+                .findFirst();
+    }
+
+    private static boolean isAwaited(ClusterView view, VmRecord vm, NodeView node) {
+        if (NodeStates.isGone(node.record())) {
+            return false;
+        }
+        if (node.report().isEmpty()) {
+            return node.live().isPresent()
+                    || vm.copyOn(node.id()).isPresent()
+                    || SignsOfLife.last(node, view)
+                            .filter(at -> at.plus(NodeStates.SILENCE).isAfter(view.now()))
+                            .isPresent();
+        }
+        // Its agent has not matched the guest with the record yet.
+        return !node.abilities().copies().contains(vm.id())
+                && !vm.spec().hypervisorId().isEmpty()
+                && node.guests().values().stream()
+                        .anyMatch(guest -> guest.state() == GuestState.RUNNING
+                                && guest.identifier().equalsIgnoreCase(vm.spec().hypervisorId()));
+    }
+}

@@ -1,0 +1,72 @@
+package io.drover.engine.agent;
+
+import static io.drover.engine.agent.NodeWorld.OTHER;
+import static io.drover.engine.agent.NodeWorld.SELF;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.DesiredState;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.OtherCopy;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** What the original's host does while another copy conflicts, and after an operator has chosen. */
+class CopyCheckTest {
+    private static final VmId VM = NodeWorld.vm(1);
+    private static final Duration A_WHILE = Duration.ofSeconds(15);
+
+    private final NodeWorld world = new NodeWorld();
+    private final VmRecord original = VmRecord.added(
+                    world.added(VM).spec().knownAs("A", "a.vmcx"), DesiredState.RUNNING)
+            .assignedTo(SELF)
+            .claimedBy(SELF, 1);
+
+    private void startInConflict(GuestState state) {
+        world.hasRegistrations = true;
+        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.hypervisorId = "A";
+        world.definition = "a.vmcx";
+        world.guests.put(VM, state);
+        world.change(original.withOtherCopies(List.of(new OtherCopy(OTHER, OtherCopy.State.CONFLICTING, world.now))));
+        world.started();
+        world.pass(A_WHILE);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "SAVED"})
+    void theOriginalNeedsTheRecordAndTheCoordinatorToStart(GuestState state) {
+        startInConflict(state);
+        world.give(new NodeEvent.Cleared(List.of(VM)));
+        world.pass(A_WHILE);
+        world.change(world.record(VM).withOtherCopies(List.of()));
+        world.pass(A_WHILE);
+        assertThat(world.guest(VM)).contains(state);
+
+        world.give(new NodeEvent.Cleared(List.of(VM)));
+        world.pass(A_WHILE);
+        assertThat(world.guest(VM)).contains(GuestState.RUNNING);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"OFF", "SAVED", "RUNNING"})
+    void aRejectedOriginalIsLeftAsItIs(GuestState state) {
+        startInConflict(state);
+
+        world.change(world.record(VM)
+                .withSpec(original.spec().withDefinition("b.vmcx").withUnleased(true))
+                .withOtherCopies(List.of(new OtherCopy(SELF, OtherCopy.State.REJECTED, world.now)))
+                .assignedTo(OTHER)
+                .claimedBy(OTHER, 1));
+        world.pass(A_WHILE);
+
+        assertThat(world.guest(VM)).contains(state);
+        assertThat(world.handOvers).isZero();
+        assertThat(world.clustered.contains(VM)).isFalse();
+        assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+    }
+}
