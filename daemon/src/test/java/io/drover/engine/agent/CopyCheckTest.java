@@ -4,18 +4,23 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.Care;
 import io.drover.model.DesiredState;
 import io.drover.model.FeatureLevel;
 import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
 import io.drover.model.OtherCopy;
+import io.drover.model.Phase;
+import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import java.time.Duration;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** What the original's host does while another copy conflicts, and after an operator has chosen. */
+/** What a host does while another copy conflicts, and after an operator has chosen. */
 class CopyCheckTest {
     private static final VmId VM = NodeWorld.vm(1);
     private static final Duration A_WHILE = Duration.ofSeconds(15);
@@ -68,5 +73,30 @@ class CopyCheckTest {
         assertThat(world.handOvers).isZero();
         assertThat(world.clustered.contains(VM)).isFalse();
         assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+    }
+
+    @Test
+    void aPromotedReplicaBecomesTheVmOnlyWhenItIsKept() {
+        world.hasRegistrations = true;
+        world.settings = world.settings.withFeatureLevel(FeatureLevel.NEWEST);
+        world.namesakes.add(new GuestStatus(VM, GuestState.RUNNING, 1, false, "", "A", "b.vmcx", false)
+                .withReplicationRole(ReplicationRole.PROMOTED));
+        world.change(original.assignedTo(OTHER).claimedBy(OTHER, 1));
+        world.started();
+        world.pass(A_WHILE);
+        assertThat(world.core.abilities().copyReports()).containsOnlyKeys(VM);
+
+        world.change(world.record(VM)
+                .withSpec(original.spec()
+                        .withDefinition("b.vmcx")
+                        .withCare(Care.MOVED)
+                        .withUnleased(true))
+                .assignedTo(SELF)
+                .claimedBy(SELF, 1));
+        world.pass(A_WHILE);
+
+        assertThat(world.phase(VM)).isEqualTo(new Phase.Placed(SELF, 1));
+        assertThat(world.core.guests()).extracting(GuestStatus::vm).containsExactly(VM);
+        assertThat(world.core.abilities().copies()).isEmpty();
     }
 }
