@@ -64,6 +64,16 @@ final class VmAdditions {
                         "shut it down there first",
                         "or add it without --state off, and stop it with 'drover vm stop " + id.argument() + "'");
             }
+            // Without a record, a host cannot tell a restored copy from the VM that the request describes.
+            Optional<NodeId> original = home(view, request.spec())
+                    .map(NodeView::id)
+                    .filter(node -> !node.equals(runs.node()) && Reports.isRunningOn(view, id, node));
+            if (original.isPresent()) {
+                return Verdicts.refused(
+                        what,
+                        "it runs on " + original.get() + ", and a copy of it runs on " + runs.node(),
+                        "turn one of them off, and try again");
+            }
             String state = switch (Reports.guest(view, id, runs.node())
                     .map(GuestReport::state)
                     .orElse(GuestState.RUNNING)) {
