@@ -160,7 +160,7 @@ public final class TimeText {
     }
 
     private Optional<Instant> onDay(String day, Optional<String> clock, ZoneId zone, String zoneName) {
-        if (zoneName.startsWith("-") && !day.matches(".*\\d.*")) {
+        if (zoneName.startsWith("-") && !day.matches("\\d{4}-\\d\\d-\\d\\d")) {
             throw new DateTimeException("it looks like a range; give one time, or write an offset as UTC" + zoneName);
         } else if (!day.isEmpty() && clock.equals(Optional.of("midnight"))) {
             throw new DateTimeException("write 00:00 for the start of that day, or 24:00 for its end");

@@ -64,6 +64,7 @@ class TimeTextTest {
             fri 2027-01-09   | another day of the week
             2027-02-30       | is not a time
             sat 02:00-06:00  | looks like a range
+            Jan 9 2:00-6:00  | looks like a range
             sat midnight     | 24:00 for its end
             13pm             | not a time of day
             24:01            | not a time of day
