@@ -245,8 +245,8 @@ test("the history lists a week's events, and its export has no formula", async (
   const text = await saved("Export as CSV");
   assert.match(text, /^\ufeff"Time","Level",/);
   assert.ok(text.includes(MARKUP.replaceAll('"', '""')));
-  const formula = await page.evaluate(async () => (await import("./save.js")).csv([["=1+1", "@a"]]));
-  assert.equal(formula, `\ufeff"'=1+1","'@a"\r\n`);
+  const formula = await page.evaluate(async () => (await import("./save.js")).csv([["=1+1", "@a", "a;=1"]]));
+  assert.equal(formula, `\ufeff"'=1+1","'@a","a;'=1"\r\n`);
 });
 
 test("the uptime has the planned outage, also as a file", async () => {

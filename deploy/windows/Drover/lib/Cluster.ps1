@@ -64,6 +64,13 @@ function Get-DroverAvailability {
     do {
         $answer = Invoke-Query -Caller $PSCmdlet -Method 'GetAvailability' -Request $request
         $vms = @($answer | ForEach-Object { $_.vms })
+        $partial = @($vms | Where-Object { $_.PSObject.Properties['omittedOutages'] -and $_.omittedOutages -gt 0 })
+        if ($partial.Count -gt 0 -and -not $request.ContainsKey('allOutages')) {
+            # Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
+            $request.allOutages = $true
+            continue
+        }
+        $partial | ForEach-Object { Write-Warning "$($_.omittedOutages) earlier outages of $($_.vm) are not listed." }
         $vms | ForEach-Object { ConvertTo-DroverObject -Message $_ -Type 'Availability' }
         $request.skip += $vms.Count
     } while ($vms.Count -gt 0 -and $request.skip -lt $answer.total)

@@ -1,5 +1,6 @@
 package io.drover.api;
 
+import io.drover.api.history.HistoryQueries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
@@ -8,6 +9,7 @@ import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
 import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.VmAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -37,7 +39,8 @@ final class IncidentQuery {
         if (request.hasUntil()) {
             warnings.setUntil(Times.toProto(until.plus(AFTERMATH)));
         }
-        return list(warnings).thenCompose(found -> {
+        CompletionStage<List<VmAvailability>> outages = new HistoryQueries(cluster).outages();
+        return list(warnings, outages).thenCompose(found -> {
             GetIncidentResponse.Builder answer =
                     GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
             List<Incidents.Span> spans = Incidents.find(found.getEventsList(), since, until);
@@ -46,7 +49,7 @@ final class IncidentQuery {
                     .forEach(span -> answer.addPast(Incidents.line(span, found.getEventsList())));
             return spans.stream()
                     .findFirst()
-                    .map(span -> tell(span, status).thenApply(answer::setIncident))
+                    .map(span -> tell(span, outages, status).thenApply(answer::setIncident))
                     .orElseGet(() -> CompletableFuture.completedStage(answer))
                     .thenCombine(status, IncidentQuery::withAbsentNodes);
         });
@@ -60,14 +63,26 @@ final class IncidentQuery {
         return answer.build();
     }
 
-    private CompletionStage<Incident> tell(Incidents.Span span, CompletionStage<GetStatusResponse> status) {
-        return list(ListEventsRequest.newBuilder()
-                        .setSince(Times.toProto(span.needsFrom()))
-                        .setUntil(Times.toProto(span.last().plus(AFTERMATH))))
+    private CompletionStage<Incident> tell(
+            Incidents.Span span,
+            CompletionStage<List<VmAvailability>> outages,
+            CompletionStage<GetStatusResponse> status) {
+        return list(
+                        ListEventsRequest.newBuilder()
+                                .setSince(Times.toProto(span.needsFrom()))
+                                .setUntil(Times.toProto(span.last().plus(AFTERMATH))),
+                        outages)
                 .thenCombine(status, (all, now) -> Incidents.tell(span, all.getEventsList(), now.getProblemsList()));
     }
 
-    private CompletionStage<ListEventsResponse> list(ListEventsRequest.Builder request) {
-        return events.list(request.setLimit(EVENTS_MAX).build(), cluster.peers());
+    private CompletionStage<ListEventsResponse> list(
+            ListEventsRequest.Builder request, CompletionStage<List<VmAvailability>> outages) {
+        return events.list(request.setLimit(EVENTS_MAX).build(), cluster.peers())
+                .thenCombine(
+                        outages,
+                        (found, vms) -> found.toBuilder()
+                                .clearEvents()
+                                .addAllEvents(OutageEvents.addTo(found.getEventsList(), vms))
+                                .build());
     }
 }

@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 /** Tells a failure from the events of all nodes. Pure. */
 final class Incidents {
     /** Failures that are no further apart belong to one incident. */
-    private static final Duration GAP = Duration.ofMinutes(5);
+    static final Duration GAP = Duration.ofMinutes(5);
 
     /** How long before the first failure a warning may be its first sign. */
     private static final Duration FORERUN = Duration.ofMinutes(30);
@@ -34,6 +34,7 @@ final class Incidents {
 
     private static final Set<EventKind> STOPS = EnumSet.of(
             EventKind.VM_LOST_ITS_HOST,
+            EventKind.VM_DOWN_WITH_HOST,
             EventKind.VM_CRASHED,
             EventKind.VM_GIVEN_BACK,
             EventKind.VM_HUNG,
@@ -166,8 +167,8 @@ final class Incidents {
 
     private static String summary(List<Event> failures, long vms) {
         List<String> lost = failures.stream()
-                .filter(event -> event.getTopic().equals("fencing"))
-                .map(Event::getSubject)
+                .filter(event -> event.getTopic().equals("fencing") || is(EventKind.VM_DOWN_WITH_HOST, event))
+                .map(event -> is(EventKind.VM_DOWN_WITH_HOST, event) ? hostOf(event) : event.getSubject())
                 .distinct()
                 .toList();
         String what = lost.isEmpty()

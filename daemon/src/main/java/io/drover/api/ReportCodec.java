@@ -20,6 +20,7 @@ import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
+import io.drover.model.PollReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalSeen;
 import io.drover.model.ResourceReport;
@@ -138,6 +139,8 @@ public final class ReportCodec {
         report.strays().forEach((vm, generation) -> message.putStrays(vm.value(), generation));
         report.resources().guestLoads().forEach((vm, load) -> message.putGuestLoads(vm.value(), load));
         report.health().deviceFaults().forEach((node, fault) -> message.putDeviceFaults(node.value(), fault));
+        message.setPollAge(Times.toProto(report.health().poll().age()));
+        report.health().poll().unconfirmed().forEach(vm -> message.addUnconfirmedGuests(vm.value()));
         report.mayStart().forEach(vm -> message.addMayStart(vm.value()));
         report.lease().terms().map(PolicyCodec::toProto).ifPresent(message::setLeaseTerms);
         message.addAllBrokenPaths(PolicyCodec.toProto(report.lease().brokenPaths()));
@@ -249,7 +252,12 @@ public final class ReportCodec {
                         message.getClosedForList(),
                         message.getLeaving(),
                         Times.fromProto(message.getClockAhead()),
-                        deviceFaults),
+                        deviceFaults,
+                        new PollReport(
+                                Times.fromProto(message.getPollAge()),
+                                message.getUnconfirmedGuestsList().stream()
+                                        .map(VmId::new)
+                                        .toList())),
                 abilities(message),
                 message.getVersion(),
                 message.getGrpcAddress(),

@@ -23,7 +23,7 @@ import picocli.CommandLine.TypeConversionException;
         name = "availability",
         description = {
             "Shows each VM's share of time up by month, and its outages. The history is kept for 400 days.",
-            "The share leaves out planned outages, and the time in which the cluster did not see the VM."
+            "The share leaves out planned outages. If some time is unknown, the table shows a range."
         })
 final class AvailabilityCommand extends BaseCommand.Client {
     /** What a CSV file lists. */
@@ -32,7 +32,10 @@ final class AvailabilityCommand extends BaseCommand.Client {
         OUTAGES
     }
 
-    @Parameters(paramLabel = "VM", arity = "0..*", description = "Only these VMs. Default: all.")
+    @Parameters(
+            paramLabel = "VM",
+            arity = "0..*",
+            description = "Only these VMs. Default: all, including removed ones.")
     private List<String> vms = List.of();
 
     @Mixin
@@ -67,7 +70,16 @@ final class AvailabilityCommand extends BaseCommand.Client {
                 .addAllVms(vms)
                 .setTimeZone(here.zone().getId());
         period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
-        GetAvailabilityResponse answer = all(client, request);
+        GetAvailabilityResponse latest = all(client, request.clone());
+        // Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
+        boolean needsMore =
+                csv != Rows.MONTHS && latest.getVmsList().stream().anyMatch(vm -> vm.getOmittedOutages() > 0);
+        GetAvailabilityResponse answer = needsMore ? all(client, request.setAllOutages(true)) : latest;
+        answer.getVmsList().stream()
+                .filter(vm -> needsMore && vm.getOmittedOutages() > 0)
+                .forEach(vm -> program()
+                        .warn(vm.getOmittedOutages() + " earlier outages of " + vm.getVm()
+                                + " are not listed; use --until to see them"));
         answer.getSilentNodesList()
                 .forEach(node -> program().warn(node + " does not answer; what only it has kept counts as unknown"));
         AvailabilityView view = new AvailabilityView(answer, here.zone());

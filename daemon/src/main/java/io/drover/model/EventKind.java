@@ -62,6 +62,9 @@ public enum EventKind implements Labelled {
     /** A VM that should run has no owner, because its host is gone. */
     VM_LOST_ITS_HOST(Topic.VM),
 
+    /** A VM stopped with its host, and did not fail over. Only incidents have it, from the availability history. */
+    VM_DOWN_WITH_HOST(Topic.VM),
+
     /** A guest was found not running, and is restarted on its host. */
     VM_CRASHED(Topic.VM),
 

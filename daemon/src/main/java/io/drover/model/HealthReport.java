@@ -14,6 +14,7 @@ import java.util.Map;
  * @param isLeaving whether its host is shutting down
  * @param clockAhead how far its clock is ahead of most voters'; negative if behind, zero if correct or unknown
  * @param deviceFaults what is wrong with the fencing devices of other nodes
+ * @param poll how current the reported guest states are
  */
 @RecordBuilder
 public record HealthReport(
@@ -21,7 +22,8 @@ public record HealthReport(
         List<String> closedFor,
         boolean isLeaving,
         Duration clockAhead,
-        Map<NodeId, String> deviceFaults)
+        Map<NodeId, String> deviceFaults,
+        PollReport poll)
         implements HealthReportBuilder.With {
 
     public HealthReport {

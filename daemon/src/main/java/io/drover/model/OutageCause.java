@@ -37,6 +37,11 @@ public enum OutageCause implements Labelled {
         return isPlanned;
     }
 
+    /** Returns whether the time counts against availability. Unknown time is neither planned nor unplanned. */
+    public boolean isUnplanned() {
+        return !isPlanned && this != UNSEEN;
+    }
+
     public String text() {
         return text;
     }

@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.hypervisor.HostFacts;
 import io.drover.model.ClusterSettings;
 import io.drover.model.EventKind;
+import io.drover.model.GuestPoll;
 import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -77,7 +78,7 @@ public final class Node {
     private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
     private final List<Consumer<ClusterSettings>> settingsListeners = new ArrayList<>();
-    private @Nullable GuestKeeper keeper;
+    private volatile @Nullable GuestKeeper keeper;
     private volatile @Nullable HostFacts facts;
     private volatile Optional<String> hypervisorFailure = Optional.empty();
 
@@ -209,6 +210,11 @@ public final class Node {
     /** Returns the node's latest report; empty before its first. Thread-safe. */
     public Optional<NodeReport> lastReport() {
         return reporting.lastSent();
+    }
+
+    /** See {@link GuestKeeper#recentPolls}. Thread-safe. */
+    public List<GuestPoll> recentPolls() {
+        return Optional.ofNullable(keeper).map(GuestKeeper::recentPolls).orElse(List.of());
     }
 
     /** Returns whether the node is currently a member. Thread-safe. */

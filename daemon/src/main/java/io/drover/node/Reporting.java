@@ -8,6 +8,7 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.model.AbilityReport;
 import io.drover.model.FailoverFacts;
 import io.drover.model.FeatureLevel;
+import io.drover.model.GuestPoll;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
@@ -16,6 +17,7 @@ import io.drover.model.HostAbilities;
 import io.drover.model.LeaseReport;
 import io.drover.model.NodeHome;
 import io.drover.model.NodeReport;
+import io.drover.model.PollReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.RenewalNote;
 import io.drover.model.RenewalSeen;
@@ -355,7 +357,8 @@ final class Reporting {
                         whyClosed(),
                         leave.isLeaving(),
                         lease.keeper().clockAhead(),
-                        devices.faults()),
+                        devices.faults(),
+                        keeper.lastPoll().map(poll -> pollReport(poll, all)).orElse(PollReport.CURRENT)),
                 new AbilityReport(
                         shares.addTo(keeper.abilities())
                                 .withLocalFolder(localRoom.latest())
@@ -373,6 +376,16 @@ final class Reporting {
                 loginServers,
                 windows.flatMap(WindowsNode::membership),
                 ensembleSize);
+    }
+
+    private PollReport pollReport(GuestPoll poll, List<GuestStatus> inventory) {
+        List<VmId> unconfirmed = new ArrayList<>();
+        for (GuestStatus guest : inventory) {
+            if (guest.state().isExecuting() && !poll.isWorking(guest.vm())) {
+                unconfirmed.add(reported(guest.vm()));
+            }
+        }
+        return new PollReport(Duration.between(poll.at(), loop.instant()), unconfirmed);
     }
 
     private List<String> whyClosed() {

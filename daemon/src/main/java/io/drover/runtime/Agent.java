@@ -22,6 +22,7 @@ import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.host.DomainControllers;
 import io.drover.hypervisor.FileMoveChecks;
+import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.absent.AbsentHypervisor;
@@ -213,7 +214,8 @@ final class Agent implements AutoCloseable {
         EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
         ClusterServiceServer service =
                 new ClusterServiceServer(access, new EventFeed(config.node(), journal, archive, clock), clock);
-        Histories histories = closing.add("histories", new Histories(data.path(), archive, access, clock));
+        Histories histories =
+                closing.add("histories", new Histories(data.path(), memory.bootId(), archive, access, clock));
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,
@@ -277,6 +279,13 @@ final class Agent implements AutoCloseable {
         copier.every(
                 Duration.ofSeconds(1),
                 () -> replicator.replicate(isVoter.getAsBoolean(), access.peerNames(), access::agent));
+        closing.add("guest log", new EventLoop("drover-guest-log", clock, Thread.NORM_PRIORITY))
+                .every(
+                        Duration.ofSeconds(1),
+                        () -> node.node()
+                                .recentPolls()
+                                .forEach(poll -> histories.addPoll(
+                                        poll, node.node().facts().flatMap(HostFacts::bootedAt))));
         Supplier<List<VmId>> newGuests = () -> loop.ask(
                         () -> CompletableFuture.completedFuture(node.node().guestsToAdd()))
                 .join();

@@ -83,7 +83,7 @@ class EventReplicationTest {
             InProcessServerBuilder builder =
                     InProcessServerBuilder.forName(address).directExecutor().addService(this);
             if (!isOldVersion) {
-                builder.addService(new Histories(data, archive, UNUSED, clock));
+                builder.addService(new Histories(data, "", archive, UNUSED, clock));
             }
             server = builder.build().start();
             channel = InProcessChannelBuilder.forName(address).directExecutor().build();

@@ -10,6 +10,9 @@ import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Outage;
+import io.drover.proto.v1.VmAvailability;
+import io.drover.proto.v1.VmOutage;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,6 +79,30 @@ class IncidentsTest {
                         outage -> outage.getLength().getSeconds())
                 .containsExactly(tuple("db", "hv1", "hv2", 16L), tuple("web", "hv1", "", 0L));
         assertThat(incident.getToDoList()).containsExactly("node hv1 is down");
+    }
+
+    private static VmAvailability lostWithHost(String vm, long second, long seconds) {
+        return VmAvailability.newBuilder()
+                .setVm(vm)
+                .addOutages(VmOutage.newBuilder()
+                        .setCause("host_lost")
+                        .setHost("hv1")
+                        .setSince(Times.toProto(NOON.plusSeconds(second)))
+                        .setLength(Times.toProto(Duration.ofSeconds(seconds))))
+                .build();
+    }
+
+    @Test
+    void vmsThatStoppedWithoutAnEventAreCounted() {
+        List<Event> all = OutageEvents.addTo(
+                events,
+                List.of(lostWithHost("db", 0, 16), lostWithHost("local", 0, 900), lostWithHost("db", 9000, 600)));
+        List<Incidents.Span> spans = Incidents.find(all, Instant.MIN, Instant.MAX);
+
+        assertThat(Incidents.line(spans.get(0), all).getSummary()).isEqualTo("the cluster lost hv1; 1 VM stopped");
+        assertThat(Incidents.tell(spans.get(2), all, List.of()).getOutagesList())
+                .extracting(Outage::getVm, outage -> outage.getLength().getSeconds())
+                .containsExactlyInAnyOrder(tuple("db", 16L), tuple("local", 900L), tuple("web", 0L));
     }
 
     @Test

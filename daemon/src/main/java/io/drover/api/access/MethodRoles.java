@@ -108,6 +108,7 @@ public final class MethodRoles {
                 ChoreServiceGrpc.getRunChoreMethod(),
                 HistoryServiceGrpc.getListWatchesMethod(),
                 HistoryServiceGrpc.getListLoadMethod(),
+                HistoryServiceGrpc.getGetGuestLogMethod(),
                 HistoryServiceGrpc.getListEventSegmentsMethod(),
                 HistoryServiceGrpc.getGetEventSegmentMethod(),
                 InventoryServiceGrpc.getListHostVmsMethod(),

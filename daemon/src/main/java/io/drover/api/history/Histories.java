@@ -4,10 +4,14 @@ import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.GuestPoll;
+import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetEventSegmentRequest;
 import io.drover.proto.v1.GetEventSegmentResponse;
+import io.drover.proto.v1.GetGuestLogRequest;
+import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListEventSegmentsRequest;
 import io.drover.proto.v1.ListEventSegmentsResponse;
@@ -20,11 +24,14 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -42,6 +49,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final InstantSource clock;
     private final WatchFolder watches;
     private final LoadFolder load;
+    private final GuestLogFile guests;
     private final EventArchive events;
 
     /** If the disk hangs, the voters' repeated calls block only one thread. */
@@ -49,11 +57,16 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     private final Watcher watcher = new Watcher();
 
-    public Histories(Path dataDirectory, EventArchive events, ClusterAccess cluster, InstantSource clock) {
+    /** The results of calls, which the next look passes to the watcher on its thread. */
+    private final Queue<Runnable> answers = new ConcurrentLinkedQueue<>();
+
+    public Histories(
+            Path dataDirectory, String bootId, EventArchive events, ClusterAccess cluster, InstantSource clock) {
         this.events = events;
         this.cluster = cluster;
         this.clock = clock;
         this.watches = new WatchFolder(dataDirectory.resolve("availability"));
+        this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
     }
 
@@ -70,13 +83,40 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .toCompletableFuture()
                         .orTimeout(CALL.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
-                watcher.look(view).ifPresent(watches::put);
+                look(view);
             } else if (isVoter) {
                 cluster.coordinator().ifPresent(this::copyFrom);
             }
         } catch (CompletionException | StatusRuntimeException e) {
             LOG.debug("availability: the coordinator is not seen: {}", e.toString());
         }
+    }
+
+    /** See {@link GuestLog#add}. Call it each second, on another thread than {@link #tend}, which waits for the network. */
+    public void addPoll(GuestPoll poll, Optional<Instant> bootedAt) {
+        guests.add(poll, bootedAt);
+    }
+
+    private void look(ClusterView view) {
+        Duration offset = Duration.between(clock.instant(), view.now());
+        while (!answers.isEmpty()) {
+            answers.remove().run();
+        }
+        watcher.look(view, view.now()).ifPresent(watches::put);
+        for (NodeId host : watcher.dueLogs()) {
+            cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
+        }
+    }
+
+    private void fetchLog(NodeId host, Channel agent, Duration offset) {
+        CompletableFuture<GetGuestLogResponse> answer = new CompletableFuture<>();
+        HistoryServiceGrpc.newStub(agent)
+                .withDeadlineAfter(CALL)
+                .getGuestLog(GetGuestLogRequest.getDefaultInstance(), Observers.completing(answer));
+        var unused = answer.whenComplete((log, failure) -> {
+            Instant receivedAt = clock.instant().plus(offset);
+            answers.add(failure == null ? () -> watcher.addLog(host, log, receivedAt) : () -> watcher.logFailed(host));
+        });
     }
 
     private void copyFrom(Channel coordinator) {
@@ -92,6 +132,16 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     @Override
     public void listWatches(ListWatchesRequest request, StreamObserver<ListWatchesResponse> out) {
         Observers.answer(CompletableFuture.supplyAsync(() -> watches.after(Times.fromProto(request.getAfter()))), out);
+    }
+
+    @Override
+    public void getGuestLog(GetGuestLogRequest request, StreamObserver<GetGuestLogResponse> out) {
+        Observers.answer(
+                CompletableFuture.supplyAsync(() -> GetGuestLogResponse.newBuilder()
+                        .addAllRuns(guests.runs())
+                        .setNow(Times.toProto(clock.instant()))
+                        .build()),
+                out);
     }
 
     @Override
@@ -127,5 +177,6 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     @Override
     public void close() {
         watches.close();
+        guests.close();
     }
 }

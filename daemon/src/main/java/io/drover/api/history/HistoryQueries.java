@@ -11,7 +11,6 @@ import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetAvailabilityRequest;
 import io.drover.proto.v1.GetAvailabilityResponse;
@@ -23,6 +22,7 @@ import io.drover.proto.v1.ListLoadResponse;
 import io.drover.proto.v1.ListWatchesRequest;
 import io.drover.proto.v1.ListWatchesResponse;
 import io.drover.proto.v1.LoadPoint;
+import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.Watch;
 import io.grpc.Channel;
 import java.time.DateTimeException;
@@ -43,11 +43,18 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
-/** Gathers the agents' histories for an operator. Runs on the coordinator; thread-safe. */
+/** Gathers the agents' histories for an operator. Runs on the coordinator unless noted; thread-safe. */
 public final class HistoryQueries {
     private static final Duration CALL = Duration.ofSeconds(3);
     private static final int VMS_MAX = 200;
+    private static final int OUTAGES_MAX = 100;
+
+    /** These two keep an answer with all outages below gRPC's limit of 4 MiB. */
+    private static final int ALL_OUTAGES_MAX = 20_000;
+
+    private static final int ANSWER_BYTES = 1 << 20;
 
     /** The newest watch is a look or two behind, and that is no unknown time. */
     private static final Duration BEHIND = Duration.ofSeconds(5);
@@ -61,52 +68,71 @@ public final class HistoryQueries {
     public CompletionStage<GetAvailabilityResponse> availability(GetAvailabilityRequest request) {
         ZoneId zone = zone(request.getTimeZone());
         return cluster.withView(Function.identity()).thenCompose(view -> {
-            List<String> vms =
-                    request.getVmsList().stream().map(name -> known(view, name)).toList();
             Instant since =
                     request.hasSince() ? TimeOrder.later(moment(request.getSince()), Instant.EPOCH) : Instant.EPOCH;
             Instant until = TimeOrder.earlier(view.now(), request.hasUntil() ? moment(request.getUntil()) : view.now());
             Map<Timestamp, Watch> watches = new ConcurrentHashMap<>();
             Set<NodeId> keepers = new TreeSet<>(view.voters().members());
             keepers.add(cluster.self());
-            // An earlier watch tells that the history reaches back to the period's beginning.
-            return askEach(keepers, agent -> fetch(agent, since.minus(Duration.ofDays(1)), watches))
+            // An outage or a VM's membership may have begun at any time before the period.
+            return askEach(keepers, agent -> fetch(agent, Instant.EPOCH, watches))
                     .thenApplyAsync(silent -> {
                         GetAvailabilityResponse.Builder answer =
                                 GetAvailabilityResponse.newBuilder().addAllSilentNodes(silent);
-                        List<String> names = vms.isEmpty() ? all(view) : vms;
-                        sumUp(watches.values(), since, until, zone)
-                                .ifPresent(uptimes -> fill(answer, uptimes, names, request.getSkip()));
+                        Set<String> current =
+                                view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
+                        Optional<Uptimes> uptimes = sumUp(watches.values(), current, since, until, zone);
+                        List<String> all = uptimes.map(Uptimes::vms).orElse(List.of());
+                        List<String> named = request.getVmsList().stream()
+                                .map(name -> all.contains(name) ? name : known(view, name))
+                                .toList();
+                        uptimes.ifPresent(found -> fill(answer, found, named.isEmpty() ? all : named, request));
                         return answer.build();
                     });
         });
     }
 
-    private static Optional<Uptimes> sumUp(Collection<Watch> watches, Instant since, Instant until, ZoneId zone) {
-        return watches.stream()
-                .map(watch -> Times.fromProto(watch.getUntil()))
-                .reduce(TimeOrder::later)
+    /** Returns the outages of all VMs, from the agents that answer. Needs no coordinator. */
+    public CompletionStage<List<VmAvailability>> outages() {
+        Map<Timestamp, Watch> watches = new ConcurrentHashMap<>();
+        Set<NodeId> agents = new TreeSet<>(cluster.peers().keySet());
+        agents.add(cluster.self());
+        return askEach(agents, agent -> fetch(agent, Instant.EPOCH, watches))
+                .thenApplyAsync(silent -> end(watches.values()).stream()
+                        .map(end -> new Uptimes(watches.values(), Set.of(), Instant.EPOCH, end, ZoneOffset.UTC))
+                        .flatMap(uptimes -> uptimes.vms().stream().map(vm -> uptimes.of(vm, ALL_OUTAGES_MAX)))
+                        .toList());
+    }
+
+    private static Optional<Instant> end(Collection<Watch> watches) {
+        return watches.stream().map(watch -> Times.fromProto(watch.getUntil())).reduce(TimeOrder::later);
+    }
+
+    private static Optional<Uptimes> sumUp(
+            Collection<Watch> watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
+        return end(watches)
                 .map(seen -> seen.isBefore(until) && seen.plus(BEHIND).isAfter(until) ? seen : until)
-                .map(end -> new Uptimes(watches, since, end, zone))
+                .map(end -> new Uptimes(watches, current, since, end, zone))
                 .filter(uptimes -> uptimes.since().isBefore(uptimes.until()));
     }
 
-    private static void fill(GetAvailabilityResponse.Builder answer, Uptimes uptimes, List<String> vms, int skip) {
+    private static void fill(
+            GetAvailabilityResponse.Builder answer, Uptimes uptimes, List<String> vms, GetAvailabilityRequest request) {
         answer.setSince(Times.toProto(uptimes.since()))
                 .setUntil(Times.toProto(uptimes.until()))
                 .setTotal(vms.size());
-        vms.stream()
-                .skip(Integer.toUnsignedLong(skip))
+        long bytes = 0;
+        for (String name : vms.stream()
+                .skip(Integer.toUnsignedLong(request.getSkip()))
                 .limit(VMS_MAX)
-                .map(uptimes::of)
-                .forEach(answer::addVms);
-    }
-
-    private static List<String> all(ClusterView view) {
-        return view.vms().keySet().stream()
-                .map(VmId::value)
-                .sorted(NameOrder::compare)
-                .toList();
+                .toList()) {
+            VmAvailability vm = uptimes.of(name, request.getAllOutages() ? ALL_OUTAGES_MAX : OUTAGES_MAX);
+            answer.addVms(vm);
+            bytes += vm.getSerializedSize();
+            if (request.getAllOutages() && bytes > ANSWER_BYTES) {
+                break;
+            }
+        }
     }
 
     private static CompletionStage<?> fetch(Channel agent, Instant after, Map<Timestamp, Watch> found) {

@@ -1,9 +1,10 @@
 package io.drover.api.history;
 
-import io.drover.model.Labelled;
 import io.drover.model.OutageCause;
 import io.drover.model.TimeOrder;
+import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Uptime;
 import io.drover.proto.v1.VmAvailability;
@@ -19,41 +20,28 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
+import java.util.Set;
+import java.util.function.Predicate;
 
-/** Sums watches up for each VM. What no watch covers is unknown. Pure. */
+/** Sums watches up for each VM. Does no I/O. Not thread-safe. */
 public final class Uptimes {
-    /** A VM that is found down after no longer a gap counts as down from its beginning: an election takes seconds. */
-    static final Duration BRIDGED = Duration.ofMinutes(1);
-
-    private static final int OUTAGES_MAX = 100;
-
-    private final List<Stretch> gaps = new ArrayList<>();
-    private final Map<String, List<Stretch>> lapses = new HashMap<>();
-    private final Map<String, Instant> added = new HashMap<>();
+    private final PeriodMap<DownReason> gaps = new PeriodMap<>();
+    private final Map<String, List<PeriodMap.Part<Lapse>>> lapses = new HashMap<>();
+    private final Map<String, List<GuestRun>> runs = new HashMap<>();
+    private final VmMemberships memberships;
     private final Instant since;
     private final Instant until;
     private final Instant lastSeen;
     private final ZoneId zone;
 
-    private record Stretch(Instant from, Instant to, OutageCause cause, String host) {
-        Stretch between(Instant first, Instant last) {
-            return new Stretch(first, last, cause, host);
-        }
-
-        Duration within(Instant first, Instant last) {
-            return TimeOrder.longer(
-                    Duration.ZERO, Duration.between(TimeOrder.later(from, first), TimeOrder.earlier(to, last)));
-        }
-    }
-
     /**
      * Reads watches, of which there must be at least one, and each only once.
      *
+     * @param current the VMs that are in the cluster now
      * @param since the period begins then, or with the first watch if that is later
      * @param zone where months begin
      */
-    public Uptimes(Collection<Watch> watches, Instant since, Instant until, ZoneId zone) {
+    public Uptimes(Collection<Watch> watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
         List<Watch> inOrder = watches.stream()
                 .sorted(Comparator.comparing(watch -> Times.fromProto(watch.getSince())))
                 .toList();
@@ -61,37 +49,25 @@ public final class Uptimes {
         this.since = TimeOrder.later(since, seen);
         this.until = until;
         this.zone = zone;
+        this.memberships = new VmMemberships(inOrder, current);
         for (Watch watch : inOrder) {
-            noteGap(seen, Times.fromProto(watch.getSince()));
-            read(watch, seen);
+            gaps.put(seen, Times.fromProto(watch.getSince()), DownReason.UNKNOWN);
+            read(watch);
             seen = TimeOrder.later(seen, Times.fromProto(watch.getUntil()));
         }
-        noteGap(seen, until);
+        gaps.put(seen, until, DownReason.UNKNOWN);
         this.lastSeen = seen;
     }
 
-    private void noteGap(Instant from, Instant to) {
-        if (to.isAfter(from)) {
-            gaps.add(new Stretch(from, to, OutageCause.UNSEEN, ""));
-        }
-    }
-
-    private void read(Watch watch, Instant seenBefore) {
-        watch.getAddedMap().forEach((vm, at) -> added.put(vm, Times.fromProto(at)));
-        boolean isBridged = !Times.fromProto(watch.getSince()).isAfter(seenBefore.plus(BRIDGED));
+    private void read(Watch watch) {
         for (Lapse lapse : watch.getLapsesList()) {
-            OutageCause cause =
-                    Labelled.find(OutageCause.class, lapse.getCause()).orElse(OutageCause.UNSEEN);
-            Instant from = Times.fromProto(lapse.getSince());
+            Instant end = Times.fromProto(lapse.hasUntil() ? lapse.getUntil() : watch.getUntil());
             lapses.computeIfAbsent(lapse.getVm(), vm -> new ArrayList<>())
-                    .add(new Stretch(
-                            isBridged && lapse.getSince().equals(watch.getSince())
-                                    ? TimeOrder.earlier(seenBefore, from)
-                                    : from,
-                            Times.fromProto(lapse.hasUntil() ? lapse.getUntil() : watch.getUntil()),
-                            cause,
-                            lapse.getHost()));
+                    .add(new PeriodMap.Part<>(Times.fromProto(lapse.getSince()), end, lapse));
         }
+        watch.getRunsList()
+                .forEach(run -> runs.computeIfAbsent(run.getVm(), vm -> new ArrayList<>())
+                        .add(run));
     }
 
     public Instant since() {
@@ -102,74 +78,90 @@ public final class Uptimes {
         return until;
     }
 
-    public VmAvailability of(String vm) {
-        Instant first = TimeOrder.earlier(until, TimeOrder.later(since, added.getOrDefault(vm, since)));
-        List<Stretch> stretches = joined(lapses.getOrDefault(vm, List.of()));
-        VmAvailability.Builder answer = VmAvailability.newBuilder().setVm(vm).setAll(sum(stretches, first, until));
-        for (YearMonth month = YearMonth.from(first.atZone(zone));
+    /** Returns the VMs that are in the cluster now or were during the period, sorted by name. */
+    public List<String> vms() {
+        return memberships.names().stream()
+                .filter(vm -> !memberships.isRemoved(vm) || wasMember(vm, since, until))
+                .sorted(NameOrder::compare)
+                .toList();
+    }
+
+    private boolean wasMember(String vm, Instant from, Instant to) {
+        return !memberships.of(vm).parts(from, to).isEmpty();
+    }
+
+    /** Returns a VM's months, and at most the given number of its latest outages. */
+    public VmAvailability of(String vm, int outagesMax) {
+        PeriodMap<DownReason> down = downtime(vm);
+        VmAvailability.Builder answer = VmAvailability.newBuilder()
+                .setVm(vm)
+                .setRemoved(memberships.isRemoved(vm))
+                .setAll(sum(vm, down, since, until));
+        for (YearMonth month = YearMonth.from(since.atZone(zone));
                 start(month).isBefore(until);
                 month = month.plusMonths(1)) {
-            answer.addMonths(sum(
-                            stretches,
-                            TimeOrder.later(first, start(month)),
-                            TimeOrder.earlier(until, start(month.plusMonths(1))))
-                    .setMonth(month.toString()));
+            Instant from = TimeOrder.later(since, start(month));
+            Instant to = TimeOrder.earlier(until, start(month.plusMonths(1)));
+            if (wasMember(vm, from, to)) {
+                answer.addMonths(sum(vm, down, from, to).setMonth(month.toString()));
+            }
         }
-        List<Stretch> outages = stretches.stream()
-                .filter(each ->
-                        each.cause != OutageCause.UNSEEN && !each.to.isBefore(first) && each.from.isBefore(until))
-                .toList();
-        outages.stream()
-                .skip(Math.max(0, outages.size() - OUTAGES_MAX))
+        List<VmOutage> outages = memberships.of(vm).parts().stream()
+                .flatMap(member -> down.parts(member.from(), member.to()).stream())
+                .filter(part -> !part.value().isUnknown()
+                        && part.to().isAfter(since)
+                        && part.from().isBefore(until))
                 .map(this::outage)
-                .forEach(answer::addOutages);
-        return answer.build();
+                .toList();
+        int omitted = Math.max(0, outages.size() - outagesMax);
+        return answer.setOmittedOutages(omitted)
+                .addAllOutages(outages.subList(omitted, outages.size()))
+                .build();
+    }
+
+    /** Returns how a VM spent a part of the period. */
+    public Uptime between(String vm, Instant from, Instant to) {
+        return sum(vm, downtime(vm), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
+                .build();
     }
 
     private Instant start(YearMonth month) {
         return month.atDay(1).atStartOfDay(zone).toInstant();
     }
 
-    /** Joins what the end of a watch has cut apart, so that no two overlap. */
-    private static List<Stretch> joined(List<Stretch> parts) {
-        List<Stretch> joined = new ArrayList<>();
-        for (Stretch next :
-                parts.stream().sorted(Comparator.comparing(Stretch::from)).toList()) {
-            int end = joined.size() - 1;
-            Stretch before = joined.isEmpty() ? null : joined.get(end);
-            if (before == null || next.from.isAfter(before.to)) {
-                joined.add(next);
-                continue;
-            }
-            Instant to = TimeOrder.later(before.to, next.to);
-            if (before.cause == OutageCause.UNSEEN && next.cause == OutageCause.HOST_LOST) {
-                joined.set(end, next.between(before.from, to));
-            } else if (before.cause == next.cause || (isUnplanned(before) && isUnplanned(next))) {
-                joined.set(end, before.between(before.from, to));
-            } else {
-                joined.add(next.between(before.to, to));
+    /** Returns a timeline that has no value where the VM was up. */
+    private PeriodMap<DownReason> downtime(String vm) {
+        PeriodMap<DownReason> down = new PeriodMap<>();
+        PeriodMap<DownReason> presumed = new PeriodMap<>();
+        gaps.parts().forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
+        for (PeriodMap.Part<Lapse> part : lapses.getOrDefault(vm, List.of())) {
+            Lapse lapse = part.value();
+            down.put(part.from(), part.to(), DownReason.of(lapse.getCause(), lapse.getHost()));
+            if (lapse.getPresumedDown()) {
+                presumed.put(part.from(), part.to(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
             }
         }
-        return joined;
-    }
-
-    private static boolean isUnplanned(Stretch stretch) {
-        return stretch.cause != OutageCause.UNSEEN && !stretch.cause.isPlanned();
-    }
-
-    private Uptime.Builder sum(List<Stretch> stretches, Instant first, Instant last) {
-        Duration planned = length(stretches.stream().filter(each -> each.cause.isPlanned()), first, last);
-        Duration unplanned = length(stretches.stream().filter(Uptimes::isUnplanned), first, last);
-        Duration unknown = length(stretches.stream().filter(each -> each.cause == OutageCause.UNSEEN), first, last);
-        for (Stretch gap : gaps) {
-            if (!gap.within(first, last).isZero()) {
-                unknown = unknown.plus(gap.within(first, last))
-                        .minus(length(
-                                stretches.stream(), TimeOrder.later(first, gap.from), TimeOrder.earlier(last, gap.to)));
-            }
+        new UnseenTime(down, presumed, runs.getOrDefault(vm, List.of())).resolve();
+        // An outage keeps its first cause and host.
+        for (PeriodMap.Part<DownReason> part : down.parts()) {
+            OutageCause cause = part.value().cause();
+            down.before(part.from())
+                    .filter(first -> first.cause() == cause || (first.cause().isUnplanned() && cause.isUnplanned()))
+                    .ifPresent(first -> down.put(part.from(), part.to(), first));
         }
+        return down;
+    }
+
+    private Uptime.Builder sum(String vm, PeriodMap<DownReason> down, Instant from, Instant to) {
+        List<PeriodMap.Part<Boolean>> member = memberships.of(vm).parts(from, to);
+        List<PeriodMap.Part<DownReason>> parts = member.stream()
+                .flatMap(each -> down.parts(each.from(), each.to()).stream())
+                .toList();
+        Duration planned = length(parts, each -> each.cause().isPlanned());
+        Duration unplanned = length(parts, each -> each.cause().isUnplanned());
+        Duration unknown = length(parts, DownReason::isUnknown);
         Duration up =
-                Duration.between(first, last).minus(planned).minus(unplanned).minus(unknown);
+                length(member, each -> true).minus(planned).minus(unplanned).minus(unknown);
         Uptime.Builder sum = Uptime.newBuilder()
                 .setUp(Times.toProto(up))
                 .setPlanned(Times.toProto(planned))
@@ -179,19 +171,23 @@ public final class Uptimes {
         return wanted == 0 ? sum : sum.setShare((double) up.toMillis() / wanted);
     }
 
-    private static Duration length(Stream<Stretch> stretches, Instant first, Instant last) {
-        return stretches.map(each -> each.within(first, last)).reduce(Duration.ZERO, Duration::plus);
+    private static <T> Duration length(List<PeriodMap.Part<T>> parts, Predicate<T> counts) {
+        return parts.stream()
+                .filter(part -> counts.test(part.value()))
+                .map(PeriodMap.Part::length)
+                .reduce(Duration.ZERO, Duration::plus);
     }
 
-    private VmOutage outage(Stretch stretch) {
+    private VmOutage outage(PeriodMap.Part<DownReason> part) {
+        OutageCause cause = part.value().cause();
         return VmOutage.newBuilder()
-                .setSince(Times.toProto(stretch.from))
-                .setLength(Times.toProto(Duration.between(stretch.from, stretch.to)))
-                .setOngoing(stretch.to.equals(lastSeen))
-                .setPlanned(stretch.cause.isPlanned())
-                .setCause(stretch.cause.label())
-                .setWhy(stretch.cause.text())
-                .setHost(stretch.host)
+                .setSince(Times.toProto(part.from()))
+                .setLength(Times.toProto(part.length()))
+                .setOngoing(!part.to().isBefore(lastSeen))
+                .setPlanned(cause.isPlanned())
+                .setCause(cause.label())
+                .setWhy(cause.text())
+                .setHost(part.value().host())
                 .build();
     }
 }

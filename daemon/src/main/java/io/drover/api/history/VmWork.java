@@ -4,9 +4,12 @@ import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.DesiredState;
+import io.drover.model.FencingState;
 import io.drover.model.GuestReport;
 import io.drover.model.GuestState;
+import io.drover.model.NodeId;
 import io.drover.model.NodeState;
 import io.drover.model.Operation;
 import io.drover.model.OutageCause;
@@ -15,47 +18,90 @@ import io.drover.model.Phase;
 import io.drover.model.Purpose;
 import io.drover.model.Vitals;
 import io.drover.model.VmRecord;
+import java.time.Duration;
+import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Says whether a VM works, by the records and by what its host has just reported. Pure. */
 final class VmWork {
     private VmWork() {}
 
-    /** Returns why the VM does not work; empty if it does. {@link OutageCause#NOT_STARTED} stands for any wait. */
-    static Optional<OutageCause> lack(VmRecord vm, ClusterView view) {
+    /** A host's poll that found the VM working, and how long before the view that was. */
+    record Confirmation(NodeId host, Duration age) {}
+
+    /** Returns the latest poll that shows the VM working on its owner, or on either host of its migration. */
+    static Optional<Confirmation> confirmation(VmRecord vm, ClusterView view) {
+        if (vm.phase() instanceof Phase.Migrating move) {
+            return Stream.of(move.source(), move.target())
+                    .flatMap(host -> confirmation(vm, host, view).stream())
+                    .min(Comparator.comparing(Confirmation::age));
+        }
+        return vm.phase() instanceof Phase.Placed placed ? confirmation(vm, placed.owner(), view) : Optional.empty();
+    }
+
+    private static Optional<Confirmation> confirmation(VmRecord vm, NodeId id, ClusterView view) {
+        return view.node(id)
+                .filter(host -> NodeStates.isHeard(host, view.now()))
+                .filter(host -> host.guest(vm.id())
+                        .filter(guest ->
+                                guest.state().isExecuting() && !guest.vitals().isAiling())
+                        .isPresent())
+                .flatMap(NodeView::heard)
+                .filter(heard -> !heard.report().health().poll().unconfirmed().contains(vm.id()))
+                .map(heard -> new Confirmation(
+                        id,
+                        Duration.between(heard.at(), view.now())
+                                .plus(heard.report().health().poll().age())));
+    }
+
+    /** Returns why a VM has no confirmation. {@link OutageCause#NOT_STARTED} stands for any wait. */
+    static OutageCause lack(VmRecord vm, ClusterView view) {
         if (vm.phase() instanceof Phase.Stopped || vm.phase() instanceof Phase.Assigned) {
-            return Optional.of(intent(vm, view).orElse(OutageCause.NOT_STARTED));
+            return intent(vm, view).orElse(OutageCause.NOT_STARTED);
         }
         NodeView host = view.nodes().get(vm.phase().node().orElseThrow());
         if (host == null || !NodeStates.isHeard(host, view.now())) {
-            return Optional.of(unheard(vm, host, view));
+            return unheard(vm, host, view);
         }
         Optional<GuestReport> guest = host.guest(vm.id());
         GuestState state = guest.map(GuestReport::state).orElse(GuestState.OFF);
-        if (vm.phase() instanceof Phase.Migrating) {
-            // The blackout of a live migration is shorter than a look.
-            return Optional.empty();
-        } else if (state == GuestState.RUNNING || state == GuestState.ARRIVED || state == GuestState.INCOMING) {
-            return ailment(guest.orElseThrow().vitals());
+        Optional<OutageCause> ailment = guest.flatMap(known -> ailment(known.vitals()));
+        if (state.isExecuting()) {
+            return ailment.orElse(OutageCause.UNSEEN);
+        } else if (vm.phase() instanceof Phase.Migrating move) {
+            boolean isTargetHeard = view.node(move.target())
+                    .filter(target -> NodeStates.isHeard(target, view.now()))
+                    .isPresent();
+            return isTargetHeard ? intent(vm, view).orElse(OutageCause.PAUSED) : OutageCause.UNSEEN;
         }
-        boolean isHeld = state == GuestState.PAUSED || state == GuestState.SAVED;
         return intent(vm, view)
-                .or(() -> guest.flatMap(known -> ailment(known.vitals())))
-                .or(() -> Optional.of(isHeld ? OutageCause.PAUSED : OutageCause.NOT_STARTED));
+                .or(() -> ailment)
+                .orElse(state == GuestState.OFF ? OutageCause.NOT_STARTED : OutageCause.PAUSED);
+    }
+
+    /** Returns whether a host of the VM is silent and seems dead, with or without proof. */
+    static boolean isPresumedDown(VmRecord vm, ClusterView view) {
+        return vm.phase().nodes().stream()
+                .flatMap(id -> view.node(id).stream())
+                .filter(host -> !NodeStates.isHeard(host, view.now()))
+                .anyMatch(host -> host.record().fencing() != FencingState.CLEAR
+                        || Suspicion.of(host, view).isPresent());
     }
 
     private static OutageCause unheard(VmRecord vm, @Nullable NodeView host, ClusterView view) {
         boolean isProvedOff = host != null
                 && NodeStates.of(host, view) == NodeState.DOWN
-                && !vm.spec().isUnleased();
-        if (vm.isParked() || isProvedOff) {
+                && !vm.spec().isUnleased()
+                && vm.phase() instanceof Phase.Placed;
+        if (vm.isParked() || vm.has(OutsideAct.Kind.SAVED) || vm.desired() == DesiredState.OFF || isProvedOff) {
             return intent(vm, view).orElse(OutageCause.HOST_LOST);
         }
         return OutageCause.UNSEEN;
     }
 
-    private static Optional<OutageCause> ailment(Vitals vitals) {
+    static Optional<OutageCause> ailment(Vitals vitals) {
         return switch (vitals) {
             case SILENT -> Optional.of(OutageCause.HUNG);
             case STALLED -> Optional.of(OutageCause.STORAGE);

@@ -27,7 +27,7 @@ public final class WatchFolder implements AutoCloseable {
     private static final long BYTES_MAX = 256L << 20;
     private static final int ANSWER_BYTES = 1 << 20;
 
-    /** The newest watch grows each second. A loss of power may cost this much of it, which then counts as unknown. */
+    /** The newest watch grows each second. A loss of power may cost this much of it, which the hosts' logs fill in. */
     private static final Duration WRITE_EVERY = Duration.ofSeconds(30);
 
     private static final Pattern NAME = Pattern.compile("([0-9]{1,15})\\.watch");
@@ -50,6 +50,9 @@ public final class WatchFolder implements AutoCloseable {
         boolean isNew = !written.getSince().equals(watch.getSince());
         if (isNew
                 || !written.getLapsesList().equals(watch.getLapsesList())
+                || written.getRunsCount() != watch.getRunsCount()
+                || written.getAddedCount() != watch.getAddedCount()
+                || written.getRemovedCount() != watch.getRemovedCount()
                 || !end(watch).isBefore(end(written).plus(WRITE_EVERY))) {
             write(watch, isNew);
         }

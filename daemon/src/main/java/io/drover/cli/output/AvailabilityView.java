@@ -7,6 +7,7 @@ import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.time.Duration;
 import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.List;
@@ -34,9 +35,9 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
         for (VmAvailability vm : answer.getVmsList()) {
             vm.getMonthsList()
                     .forEach(month -> months.row(
-                            vm.getVm(),
+                            vm.getVm() + (vm.getRemoved() ? " (removed)" : ""),
                             month.getMonth(),
-                            month.hasShare() ? percent(month) + " %" : "",
+                            month.hasShare() ? range(month) + " %" : "",
                             length(month.getUnplanned()),
                             length(month.getPlanned()),
                             length(month.getUnknown())));
@@ -58,9 +59,19 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
         return lines;
     }
 
+    /** The lower end counts unknown time as downtime. */
+    private static String range(Uptime month) {
+        Duration up = Times.fromProto(month.getUp());
+        Duration all = up.plus(Times.fromProto(month.getUnplanned())).plus(Times.fromProto(month.getUnknown()));
+        String most = percent(month.getShare());
+        String least =
+                Times.fromProto(month.getUnknown()).isZero() ? most : percent((double) up.toMillis() / all.toMillis());
+        return least.equals(most) ? most : least + " to " + most;
+    }
+
     /** Rounds down, so that only a month without an outage has 100. */
-    private static String percent(Uptime month) {
-        return BigDecimal.valueOf(month.getShare())
+    private static String percent(double share) {
+        return BigDecimal.valueOf(share)
                 .movePointRight(2)
                 .setScale(3, RoundingMode.DOWN)
                 .toPlainString();
@@ -82,7 +93,7 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
                                 ",",
                                 cell(vm.getVm()),
                                 month.getMonth(),
-                                month.hasShare() ? percent(month) : "",
+                                month.hasShare() ? percent(month.getShare()) : "",
                                 seconds(month.getUp()),
                                 seconds(month.getUnplanned()),
                                 seconds(month.getPlanned()),
@@ -109,8 +120,12 @@ public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
         return String.valueOf(Times.fromProto(time).plusMillis(500).toSeconds());
     }
 
-    /** A VM's name has no quotation mark, and does not begin like a formula. */
+    /**
+     * A VM's name has no quotation mark, and does not begin like a formula. But a spreadsheet that separates cells by
+     * semicolons may begin a cell inside the name.
+     */
     private static String cell(String name) {
-        return name.contains(",") ? '"' + name + '"' : name;
+        String text = name.replaceAll(";(?=\\h*[=+@-])", ";'");
+        return text.contains(",") || text.contains(";") ? '"' + text + '"' : text;
     }
 }

@@ -8,6 +8,7 @@ import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.ClusterSettings;
+import io.drover.model.GuestPoll;
 import io.drover.model.GuestState;
 import io.drover.model.GuestStatus;
 import io.drover.model.GuestWait;
@@ -59,6 +60,7 @@ public final class GuestKeeper {
     private final NodeLease lease;
     private final Neighbourhood others;
     private final NodeCore core;
+    private final LatestPoll poll;
     private final LeasePermits permits;
     private final ActionRunner runner;
     private final Alarm wake;
@@ -117,6 +119,7 @@ public final class GuestKeeper {
                 ports.moves().isAtomic(),
                 ports.moves().hasRegistrations(),
                 localFolder);
+        this.poll = new LatestPoll(ports.self(), core);
         this.permits = new LeasePermits(lease::state);
         this.runner = new ActionRunner(ports, permits, this::isOnShare, this::feed);
         this.wake = new Alarm(loop, this::wakeUp);
@@ -270,6 +273,9 @@ public final class GuestKeeper {
                             .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
         List<NodeDecision> decisions = core.on(event, loop.instant());
+        if (event instanceof NodeEvent.Looked looked) {
+            poll.answered(looked, loop.instant());
+        }
         decisions.forEach(this::carryOut);
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.
         if (!(event instanceof NodeEvent.Recurring) || !decisions.isEmpty()) {
@@ -305,6 +311,8 @@ public final class GuestKeeper {
         } else {
             if (decision instanceof NodeDecision.Call call && call.call().isSave()) {
                 lease.keeper().page().noteSave(call.vm(), loop.nanos());
+            } else if (decision instanceof NodeDecision.Look look) {
+                poll.requested(look.id(), loop.instant());
             }
             runner.carryOut(decision);
         }
@@ -313,6 +321,19 @@ public final class GuestKeeper {
     /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
         return core.hasLooked();
+    }
+
+    /** Returns the last successful poll of the hypervisor. Thread-safe. */
+    public Optional<GuestPoll> lastPoll() {
+        return poll.get();
+    }
+
+    /**
+     * Returns the first poll after the last gap in polling, and then the latest poll. The first shows how the guests were
+     * found, which the agent may change at once by resuming or starting them. Thread-safe.
+     */
+    public List<GuestPoll> recentPolls() {
+        return poll.recent();
     }
 
     /** See {@link NodeCore#whyNotLooked}. */

@@ -16,11 +16,21 @@ let exportNews = nothing;
 /** Rounds down, so that only a time without an outage has 100. */
 const percent = (share) => (share === undefined ? "" : String(Math.floor(share * 100_000) / 1000));
 
-const up = ({ share }) => (share === undefined ? "" : `${percent(share)} %`);
+/** With unknown time it is a range, whose lower end counts that time as downtime. */
+function up({ share, up: seconds, unplanned, unknown }) {
+  if (share === undefined) return "";
+  const least = unknown ? seconds / (seconds + unplanned + unknown) : share;
+  return `${[...new Set([least, share].map(percent))].join(" to ")} %`;
+}
+
+const nameOf = ({ vm, removed }) => (removed ? `${vm} (removed)` : vmLink(vm));
 
 const length = (seconds) => (seconds ? duration(seconds) : "");
 
-const monthMood = ({ share, unplanned }) => (share === undefined ? "idle" : !unplanned ? "good" : share >= 0.999 ? "warn" : "bad");
+function monthMood({ share, unplanned, unknown }) {
+  if (unplanned) return share >= 0.999 ? "warn" : "bad";
+  return share === undefined || unknown ? "idle" : "good";
+}
 
 function strip(months) {
   const texts = months.map((month) => `${month.month}: ${up(month) || "no figure"}`);
@@ -32,12 +42,12 @@ const down = ({ unplanned, planned, unknown }) => [unplanned, planned, unknown].
 
 function outageTable(vms, hasNames) {
   const outages = vms
-    .flatMap(({ vm, outages }) => outages.map((outage) => ({ vm, ...outage })))
+    .flatMap(({ vm, removed, outages }) => outages.map((outage) => ({ vm, removed, ...outage })))
     .sort((one, other) => Date.parse(other.since) - Date.parse(one.since));
   const rows = outages
     .slice(0, OUTAGES_LISTED)
     .map((outage) => [
-      vmLink(outage.vm),
+      nameOf(outage),
       time(outage.since),
       duration(outage.length) + (outage.ongoing ? " so far" : ""),
       badge(outage.planned ? "planned" : "unplanned", outage.planned ? "idle" : "bad"),
@@ -95,6 +105,12 @@ async function exportAll(cluster, query, what) {
     vms.push(...answer.vms);
     isMore = answer.vms.length > 0 && vms.length < answer.total;
   }
+  if (what === "outages" && vms.some((vm) => vm.omittedOutages)) {
+    // Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
+    if (!query.allOutages) return exportAll(cluster, { ...query, allOutages: true }, what);
+    exportNews = html`<p class="card" role="alert">The file lacks the oldest outages. Export each month separately.</p>`;
+    redraw();
+  }
   save(`${cluster}-${what}-${today()}.csv`, "text/csv", csv([heads, ...vms.flatMap(rowsOf)]));
 }
 
@@ -125,12 +141,12 @@ export function availability({ status }, place) {
           ? html`<p class="card muted">No VM was seen in that period.</p>`
           : html`
       <div class="card">
-        <p class="muted">Since ${time(since)}. The share leaves out planned outages, and time in which the cluster did not see the VM.
+        <p class="muted">Since ${time(since)}. The share leaves out planned outages. If some time is unknown, it is a range.
           ${silentNodes.length ? `What only ${silentNodes.join(", ")} has kept counts as unknown: no answer.` : nothing}</p>
         ${table(
           "Uptime of each VM",
           ["VM", "Up", "By month", ...DOWN],
-          vms.map(({ vm, all, months }) => [vmLink(vm), up(all), strip(months), ...down(all)]),
+          vms.map((vm) => [nameOf(vm), up(vm.all), strip(vm.months), ...down(vm.all)]),
         )}
       </div>
       ${pager({ page, pages: Math.ceil(total / ROWS) }, place)} ${section("outages", "The last outages", nothing, outageTable(vms, true))}`,

@@ -8,8 +8,8 @@ export function save(name, type, text) {
   URL.revokeObjectURL(link.href);
 }
 
-/** A spreadsheet would run a cell that begins like a formula. */
-const cell = (text) => `"${text.replace(/^\s*[=+\-@]/, "'$&").replaceAll('"', '""')}"`;
+/** A spreadsheet would run a cell that begins like a formula. With another separator than the comma, one may begin mid-text. */
+const cell = (text) => `"${text.replace(/(^|[;\t\r\n])(?=[\s"]*[=+\-@])/g, "$1'").replaceAll('"', '""')}"`;
 
 /** Returns rows of texts as CSV. Without the mark at its start, Excel would not read it as UTF-8. */
 export const csv = (rows) => "\ufeff" + rows.map((row) => row.map(cell).join(",") + "\r\n").join("");

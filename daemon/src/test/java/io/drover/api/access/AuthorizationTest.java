@@ -177,7 +177,7 @@ class AuthorizationTest {
         List<String> administrator = new ArrayList<>(all);
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"
-                        + " ListHostVms GetRoleOwners RemoveRole RunChore ListWatches ListLoad"
+                        + " ListHostVms GetRoleOwners RemoveRole RunChore GetGuestLog ListWatches ListLoad"
                         + " ListEventSegments GetEventSegment"));
 
         assertThat(allowed(as(AccessRole.VIEWER))).hasSameElementsAs(viewer);

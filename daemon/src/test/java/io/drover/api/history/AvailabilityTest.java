@@ -4,11 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
 import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.requests.Request;
+import io.drover.model.GuestPoll;
+import io.drover.model.GuestState;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
 import io.drover.model.TimeOrder;
+import io.drover.model.VmFailure;
 import io.drover.model.VmId;
+import io.drover.model.VmSpec;
 import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GetGuestLogResponse;
+import io.drover.proto.v1.GuestRun;
+import io.drover.proto.v1.GuestRuns;
+import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.VmOutage;
 import io.drover.proto.v1.Watch;
@@ -22,6 +34,9 @@ import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -35,10 +50,49 @@ class AvailabilityTest {
     private final Map<Timestamp, Watch> watches = new HashMap<>();
     private Watcher watcher = new Watcher();
 
+    private final Map<NodeId, GuestLog> logs = new HashMap<>();
+
     private void pass(Duration time) {
         for (Instant end = cluster.now().plus(time); cluster.now().isBefore(end); cluster.tick()) {
-            watcher.look(cluster.view()).ifPresent(watch -> watches.put(watch.getSince(), watch));
+            cluster.hosts().values().stream()
+                    .filter(FakeHost::isExecutingAnything)
+                    .forEach(this::poll);
+            watcher.look(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
+            for (NodeId host : watcher.dueLogs()) {
+                watcher.addLog(
+                        host,
+                        GetGuestLogResponse.newBuilder()
+                                .addAllRuns(log(host).runs().getRunsList())
+                                .setNow(Times.toProto(hostTime()))
+                                .build(),
+                        cluster.now());
+            }
         }
+    }
+
+    /** The hosts' clocks differ from the coordinator's. */
+    private Instant hostTime() {
+        return cluster.now().plus(Duration.ofHours(3));
+    }
+
+    private GuestLog log(NodeId host) {
+        return logs.computeIfAbsent(host, id -> new GuestLog(GuestRuns.getDefaultInstance(), "first boot"));
+    }
+
+    private void poll(FakeHost host) {
+        Map<VmId, GuestStatus> guests = new HashMap<>();
+        host.report()
+                .guests()
+                .forEach(guest -> guests.put(guest.vm(), new GuestStatus(guest.vm(), guest.state(), 0, false, "")));
+        log(host.id()).add(new GuestPoll(hostTime(), guests, guests.keySet()), Optional.empty());
+    }
+
+    private void passWithoutCoordinator(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            cluster.hosts().values().forEach(this::poll);
+            cluster.skip(Duration.ofSeconds(1));
+        }
+        cluster.newCoordinator();
     }
 
     private void passUntilRunning(String vm, String notOn) {
@@ -49,10 +103,15 @@ class AvailabilityTest {
     }
 
     private VmAvailability of(String vm) {
+        return uptimes().of(vm, 100);
+    }
+
+    private Uptimes uptimes() {
         Instant seen = watches.values().stream()
                 .map(watch -> Times.fromProto(watch.getUntil()))
                 .reduce(Instant.MIN, TimeOrder::later);
-        return new Uptimes(watches.values(), Instant.EPOCH, seen, ZoneOffset.UTC).of(vm);
+        Set<String> current = cluster.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
+        return new Uptimes(watches.values(), current, Instant.EPOCH, seen, ZoneOffset.UTC);
     }
 
     private static void assertLasts(com.google.protobuf.Duration found, Duration expected) {
@@ -80,6 +139,126 @@ class AvailabilityTest {
         assertThat(of("web").getAll().getUnknown().getSeconds()).isZero();
         assertThat(of("db").getOutagesList()).isEmpty();
         assertThat(of("db").getAll().getShare()).isOne();
+    }
+
+    private void assertOneOutage(String vm, String cause, Duration length) {
+        assertThat(of(vm).getOutagesList()).map(VmOutage::getCause).containsExactly(cause);
+        assertLasts(of(vm).getAll().getUnplanned(), length);
+        assertThat(Times.fromProto(of(vm).getAll().getUnknown())).isZero();
+    }
+
+    private void cutAllPower(Duration time) {
+        cluster.skip(time).newCoordinator();
+        logs.replaceAll((host, log) -> new GuestLog(log.runs(), "second boot"));
+    }
+
+    @Test
+    void aPowerCutOfAllHostsIsUnplannedExceptForStoppedVms() {
+        cluster.ask(Requests.turnOff("db"));
+        pass(Duration.ofSeconds(10));
+        cutAllPower(Duration.ofHours(8));
+        pass(Duration.ofSeconds(10));
+
+        assertOneOutage("web", "host_lost", Duration.ofHours(8));
+        assertThat(of("db").getOutagesList()).map(VmOutage::getCause).containsExactly("stopped");
+    }
+
+    @Test
+    void hostsReportWhatHappenedWithoutACoordinator() {
+        pass(Duration.ofSeconds(10));
+        passWithoutCoordinator(20);
+        cluster.host("hv2").guest("web", GuestState.PAUSED, 4);
+        passWithoutCoordinator(300);
+        cluster.host("hv2").guest("web", GuestState.RUNNING, 4);
+        passWithoutCoordinator(20);
+        pass(Duration.ofSeconds(10));
+
+        assertOneOutage("web", "paused", Duration.ofMinutes(5));
+        assertLasts(of("db").getAll().getUp(), Duration.ofMinutes(6));
+    }
+
+    @Test
+    void aVmOfASilentHostIsDownUntilTheHostReportsThatItRan() {
+        cluster.ask(new Request.Disarm(Requests.ADMIN, Optional.empty()));
+        pass(Duration.ofSeconds(10));
+        cluster.host("hv2").cut(true);
+        for (int second = 0; second < 90; second++) {
+            // Like a guest that the lease does not cover.
+            poll(cluster.host("hv2").guest("web", GuestState.RUNNING, 4));
+            pass(Duration.ofSeconds(1));
+        }
+        assertOneOutage("web", "host_lost", Duration.ofSeconds(90));
+
+        cluster.host("hv2").cut(false).guest("web", GuestState.RUNNING, 4);
+        pass(Duration.ofSeconds(10));
+        assertThat(of("web").getOutagesList()).isEmpty();
+        assertLasts(of("web").getAll().getUp(), Duration.ofSeconds(110));
+    }
+
+    @Test
+    void aFailoverIsNotAttributedToAnEarlierCrash() {
+        pass(Duration.ofSeconds(10));
+        cluster.put(cluster.vm("web").withFailure(new VmFailure(cluster.now(), new NodeId("hv2"), "crash")));
+        pass(Duration.ofSeconds(20));
+        cluster.host("hv2").powerOff();
+        cluster.skip(Duration.ofSeconds(8)).newCoordinator();
+        pass(Duration.ofSeconds(60));
+
+        assertThat(of("web").getOutagesList()).map(VmOutage::getCause).containsExactly("crashed", "host_lost");
+    }
+
+    @Test
+    void aRemovedVmKeepsItsHistoryAlsoWhenItIsAddedAgain() {
+        VmSpec spec = cluster.vm("web").spec();
+        pass(Duration.ofSeconds(30));
+        cluster.ask(Requests.turnOff("web"));
+        pass(Duration.ofSeconds(20));
+        cluster.ask(Requests.remove("web"));
+        pass(Duration.ofSeconds(60));
+
+        assertThat(uptimes().vms()).containsExactly("db", "web");
+        assertThat(of("web").getRemoved()).isTrue();
+        assertLasts(of("web").getAll().getPlanned(), Duration.ofSeconds(20));
+
+        cluster.running(spec, "hv2");
+        pass(Duration.ofSeconds(30));
+        assertThat(of("web").getRemoved()).isFalse();
+        assertLasts(of("web").getAll().getUp(), Duration.ofSeconds(58));
+    }
+
+    @Test
+    void aWatchOfVersion040IsReadWithAllItsOutages() {
+        Instant start = cluster.now().minusSeconds(1500);
+        Watch.Builder old = Watch.newBuilder().setSince(Times.toProto(start)).setUntil(Times.toProto(cluster.now()));
+        for (int second = 0; second < 1500; second += 10) {
+            old.addLapses(Lapse.newBuilder()
+                    .setVm("web")
+                    .setCause("crashed")
+                    .setSince(Times.toProto(start.plusSeconds(second)))
+                    .setUntil(Times.toProto(start.plusSeconds(second + 2))));
+        }
+        watches.put(old.getSince(), old.build());
+        pass(Duration.ofSeconds(10));
+
+        assertLasts(of("db").getAll().getUp(), Duration.ofSeconds(1510));
+        assertLasts(of("web").getAll().getUnplanned(), Duration.ofMinutes(5));
+        assertThat(of("web").getOmittedOutages()).isEqualTo(50);
+        assertThat(uptimes().of("web", 1000).getOutagesList()).hasSize(150);
+    }
+
+    @Test
+    void theGuestLogReplacesADamagedFileAndNoticesAReboot(@TempDir Path folder) throws IOException {
+        VmId web = new VmId("web");
+        Map<VmId, GuestStatus> running = Map.of(web, new GuestStatus(web, GuestState.RUNNING, 0, false, ""));
+        Files.writeString(folder.resolve("guests"), "damaged");
+        new GuestLogFile(folder, "").add(new GuestPoll(hostTime(), running, Set.of(web)), Optional.empty());
+
+        GuestLogFile next = new GuestLogFile(folder, "");
+        next.add(
+                new GuestPoll(hostTime().plusSeconds(90), running, Set.of(web)),
+                Optional.of(hostTime().plusSeconds(60)));
+
+        assertThat(next.runs()).map(GuestRun::getEnd).containsExactly("host_lost", "");
     }
 
     @Test

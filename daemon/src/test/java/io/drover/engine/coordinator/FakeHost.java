@@ -14,6 +14,7 @@ import io.drover.model.HostAbilities;
 import io.drover.model.LeaseReport;
 import io.drover.model.NodeId;
 import io.drover.model.NodeReport;
+import io.drover.model.PollReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.ResourceReport;
 import io.drover.model.ShareReach;
@@ -405,7 +406,7 @@ public final class FakeHost {
                         lease.renewals(),
                         highestEpoch,
                         remembersOtherRecords),
-                new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults),
+                new HealthReport(probes, closedFor, leaving, Duration.ZERO, deviceFaults, PollReport.CURRENT),
                 new AbilityReport(
                         abilities,
                         featureLevel,

@@ -8,6 +8,7 @@ import io.drover.model.HostAbilities;
 import io.drover.model.LocalFolder;
 import io.drover.model.NodeReport;
 import io.drover.model.NodeReportBuilder;
+import io.drover.model.PollReport;
 import io.drover.model.ProbeStatus;
 import io.drover.model.ResourceReport;
 import io.drover.model.ShareReach;
@@ -50,7 +51,11 @@ final class ReportGist {
             String evidence = probe.level() == HealthLevel.HEALTHY ? "" : probe.evidence();
             probes.add(new ProbeStatus(probe.name(), probe.level(), evidence, Instant.EPOCH, probe.finding()));
         }
-        return said.with().probes(probes).clockAhead(Duration.ZERO).build();
+        return said.with()
+                .probes(probes)
+                .clockAhead(Duration.ZERO)
+                .poll(PollReport.CURRENT)
+                .build();
     }
 
     private static AbilityReport of(AbilityReport said) {

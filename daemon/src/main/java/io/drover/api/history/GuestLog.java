@@ -1,0 +1,138 @@
+package io.drover.api.history;
+
+import io.drover.model.GuestPoll;
+import io.drover.model.GuestStatus;
+import io.drover.model.OutageCause;
+import io.drover.model.VmId;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GuestRun;
+import io.drover.proto.v1.GuestRuns;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Records when a host's guests were running, and why they stopped. It needs no coordinator and no quorum, so it covers
+ * the time that the {@link Watcher} misses. Does no I/O. Not thread-safe.
+ */
+public final class GuestLog {
+    private static final int ENDED_MAX = 2_000;
+
+    /** A run is dropped if a later one of the same VM has lasted until this long after it. */
+    private static final Duration KEPT = Duration.ofDays(30);
+
+    private final String bootId;
+    private final Deque<GuestRun> ended = new ArrayDeque<>();
+    private final Map<VmId, Instant> runningSince = new LinkedHashMap<>();
+    private String polledBootId;
+    private Instant polledAt;
+    private boolean isFirstPoll = true;
+
+    /**
+     * Continues the log of the previous agent process.
+     *
+     * @param stored the default instance if there is none
+     * @param bootId the host's current boot id; empty if unknown
+     * @throws IllegalArgumentException if the stored log has an invalid name
+     */
+    public GuestLog(GuestRuns stored, String bootId) {
+        this.bootId = bootId;
+        this.polledBootId = stored.getBootId();
+        this.polledAt = Times.fromProto(stored.getUntil());
+        for (GuestRun run : stored.getRunsList()) {
+            if (run.getEnd().isEmpty()) {
+                runningSince.put(new VmId(run.getVm()), Times.fromProto(run.getSince()));
+            } else {
+                ended.add(run);
+            }
+        }
+    }
+
+    /**
+     * Adds a poll, unless this one or a later one has been added.
+     *
+     * @param bootedAt when the host booted, if the hypervisor reports that
+     */
+    public void add(GuestPoll poll, Optional<Instant> bootedAt) {
+        if (!isFirstPoll && !poll.at().isAfter(polledAt)) {
+            return;
+        } else if (poll.at().isBefore(polledAt)) {
+            // The clock was set back, so the stored times would refer to the wrong period.
+            ended.clear();
+            runningSince.clear();
+        }
+        Optional<Instant> boot = bootedAt.filter(polledAt::isBefore);
+        boolean hasNewBootId = !bootId.isEmpty() && !polledBootId.isEmpty() && !bootId.equals(polledBootId);
+        boolean hasRebooted = isFirstPoll && (boot.isPresent() || hasNewBootId);
+        boolean hasGap = poll.at().isAfter(polledAt.plus(Watcher.GAP_MAX));
+        for (VmId vm : List.copyOf(runningSince.keySet())) {
+            if (hasRebooted) {
+                end(vm, OutageCause.HOST_LOST, boot.filter(at -> poll.isWorking(vm)));
+            } else if (hasGap || !poll.isWorking(vm)) {
+                end(vm, cause(poll.guests().get(vm)), Optional.empty());
+            }
+        }
+        for (VmId vm : poll.owned()) {
+            if (poll.isWorking(vm)) {
+                runningSince.putIfAbsent(vm, poll.at());
+            }
+        }
+        isFirstPoll = false;
+        polledBootId = bootId;
+        extendTo(poll.at());
+    }
+
+    /** Records that nothing has changed from the last poll to the given time. */
+    public void extendTo(Instant time) {
+        polledAt = time;
+    }
+
+    private OutageCause cause(@Nullable GuestStatus found) {
+        if (found == null) {
+            // A guest that disappears while its agent runs has usually migrated.
+            return isFirstPoll ? OutageCause.HOST_LOST : OutageCause.UNSEEN;
+        }
+        return VmWork.ailment(found.vitals()).orElseGet(() -> switch (found.state()) {
+            case PAUSED, SAVED -> found.isSending() ? OutageCause.UNSEEN : OutageCause.PAUSED;
+            case OFF -> found.isShutDown() ? OutageCause.STOPPED : OutageCause.CRASHED;
+            case RUNNING, INCOMING, ARRIVED, DEPARTED -> OutageCause.UNSEEN;
+        });
+    }
+
+    private void end(VmId vm, OutageCause cause, Optional<Instant> bootedAt) {
+        GuestRun.Builder run =
+                run(vm, Objects.requireNonNull(runningSince.remove(vm))).setEnd(cause.label());
+        bootedAt.map(Times::toProto).ifPresent(run::setBootedAt);
+        Instant expired = polledAt.minus(KEPT);
+        ended.removeIf(old -> old.getVm().equals(vm.value())
+                && Times.fromProto(old.getUntil()).isBefore(expired));
+        ended.add(run.build());
+        if (ended.size() > ENDED_MAX) {
+            ended.remove();
+        }
+    }
+
+    private GuestRun.Builder run(VmId vm, Instant since) {
+        return GuestRun.newBuilder()
+                .setVm(vm.value())
+                .setSince(Times.toProto(since))
+                .setUntil(Times.toProto(polledAt));
+    }
+
+    /** Returns the whole log. */
+    public GuestRuns runs() {
+        GuestRuns.Builder all = GuestRuns.newBuilder()
+                .setUntil(Times.toProto(polledAt))
+                .setBootId(polledBootId)
+                .addAllRuns(ended);
+        runningSince.forEach((vm, since) -> all.addRuns(run(vm, since)));
+        return all.build();
+    }
+}

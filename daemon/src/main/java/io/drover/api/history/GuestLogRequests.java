@@ -1,0 +1,79 @@
+package io.drover.api.history;
+
+import com.google.protobuf.Timestamp;
+import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GetGuestLogResponse;
+import io.drover.proto.v1.GuestRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.UnaryOperator;
+
+/** Decides when a coordinator fetches each host's {@link GuestLog}, and which part of it is new. Not thread-safe. */
+final class GuestLogRequests {
+    /** Lets the host's log catch up with its reports. */
+    private static final Duration DELAY = Duration.ofSeconds(2);
+
+    private static final Duration RETRY = Duration.ofSeconds(10);
+
+    /** Limits the size of a watch after an election in a large cluster. */
+    private static final int AT_ONCE_MAX = 4;
+
+    private final Map<NodeId, Instant> dueAt = new TreeMap<>();
+    private final Map<NodeId, Set<GuestRun>> fetched = new HashMap<>();
+
+    /** Notes that the host may have seen something that the coordinator has missed. */
+    void missed(NodeId host, Instant now) {
+        dueAt.putIfAbsent(host, now.plus(DELAY));
+    }
+
+    /** Notes that the host is out of contact, so that it is asked after its return. */
+    void silent(NodeId host, Instant now) {
+        dueAt.put(host, now.plus(DELAY));
+    }
+
+    void retain(Set<NodeId> hosts) {
+        dueAt.keySet().retainAll(hosts);
+        fetched.keySet().retainAll(hosts);
+    }
+
+    /** Returns the hosts to ask now. */
+    List<NodeId> due(Instant now) {
+        List<NodeId> due = dueAt.entrySet().stream()
+                .filter(each -> !each.getValue().isAfter(now))
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .limit(AT_ONCE_MAX)
+                .toList();
+        due.forEach(dueAt::remove);
+        return due;
+    }
+
+    void failed(NodeId host, Instant now) {
+        dueAt.putIfAbsent(host, now.plus(RETRY));
+    }
+
+    /** Returns the runs that the host's previous answer did not have, converted to the coordinator's clock. */
+    List<GuestRun> answered(NodeId host, GetGuestLogResponse answer, Instant receivedAt) {
+        Set<GuestRun> known = fetched.getOrDefault(host, Set.of());
+        fetched.put(host, Set.copyOf(answer.getRunsList()));
+        Duration offset = Duration.between(Times.fromProto(answer.getNow()), receivedAt);
+        return answer.getRunsList().stream()
+                .filter(run -> !known.contains(run))
+                .map(run -> shifted(run, offset).setHost(host.value()).build())
+                .toList();
+    }
+
+    private static GuestRun.Builder shifted(GuestRun run, Duration offset) {
+        UnaryOperator<Timestamp> shift =
+                time -> Times.toProto(Times.fromProto(time).plus(offset));
+        GuestRun.Builder shifted =
+                run.toBuilder().setSince(shift.apply(run.getSince())).setUntil(shift.apply(run.getUntil()));
+        return run.hasBootedAt() ? shifted.setBootedAt(shift.apply(run.getBootedAt())) : shifted;
+    }
+}

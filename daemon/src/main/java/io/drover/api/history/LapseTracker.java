@@ -1,0 +1,187 @@
+package io.drover.api.history;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.OutageCause;
+import io.drover.model.Phase;
+import io.drover.model.VmFailure;
+import io.drover.model.VmId;
+import io.drover.model.VmRecord;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.Lapse;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Follows one VM through a coordinator's views, and finds the times in which it was down or not seen. Not thread-safe. */
+final class LapseTracker {
+    /** A planned outage becomes unplanned once the VM has been waiting to start for this long. */
+    static final Duration START_TIME = Duration.ofMinutes(2);
+
+    /** Any look may be the last of its watch, so an older confirmation does not count as uptime yet. */
+    private static final Duration CONFIRMATION_AGE_MAX = Duration.ofSeconds(4);
+
+    private final VmId id;
+    private final Consumer<Lapse> ended;
+    private Optional<Open> lapse = Optional.empty();
+    private Optional<VmFailure> lastFailure = Optional.empty();
+    private Optional<OutageCause> intent = Optional.empty();
+    private Instant intendedAt = Instant.MIN;
+    private Instant migratingAt = Instant.MIN;
+    private Instant downAt = Instant.MIN;
+    private Instant confirmedAt;
+    private String host = "";
+    private boolean isFirst = true;
+
+    private record Open(Instant since, OutageCause cause, String host, boolean isPresumedDown) {}
+
+    /**
+     * Starts following a VM.
+     *
+     * @param isNew whether the VM was just added, so that the wait for its first start is planned
+     * @param ended receives each lapse when it ends
+     */
+    LapseTracker(VmId id, Instant now, boolean isNew, Consumer<Lapse> ended) {
+        this.id = id;
+        this.ended = ended;
+        this.confirmedAt = now;
+        if (isNew) {
+            intent = Optional.of(OutageCause.STOPPED);
+            intendedAt = now;
+        }
+    }
+
+    void look(VmRecord vm, ClusterView view, Instant now) {
+        noteIntent(VmWork.intent(vm, view), now);
+        Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
+        Optional<OutageCause> lack = confirmation.isPresent() ? Optional.empty() : Optional.of(VmWork.lack(vm, view));
+        if (isFirst || lapse.isPresent()) {
+            host = vm.phase().node().map(NodeId::value).orElse("");
+        }
+        if (vm.phase() instanceof Phase.Migrating) {
+            migratingAt = now;
+        }
+        // A crash and its restart may both fall between two looks.
+        newFailure(vm, view, lack).ifPresent(failure -> failed(failure, now));
+        confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
+        lack.ifPresent(cause -> lacks(vm, view, cause, now));
+        isFirst = false;
+    }
+
+    private void noteIntent(Optional<OutageCause> found, Instant now) {
+        if (found.isPresent()) {
+            intent = found;
+            intendedAt = now;
+        } else if (now.isAfter(intendedAt.plus(START_TIME))) {
+            intent = Optional.empty();
+        }
+    }
+
+    /** A failure from before the first look counts only if it is recent, and the VM still waits for its start. */
+    private Optional<VmFailure> newFailure(VmRecord vm, ClusterView view, Optional<OutageCause> lack) {
+        Optional<VmFailure> before = lastFailure;
+        lastFailure = vm.failures().isEmpty()
+                ? Optional.empty()
+                : Optional.of(vm.failures().get(vm.failures().size() - 1));
+        if (isFirst) {
+            return lastFailure.filter(failure -> lack.equals(Optional.of(OutageCause.NOT_STARTED))
+                    && failure.at().isAfter(view.now().minus(UnseenTime.SHORT)));
+        }
+        return lastFailure.equals(before) ? Optional.empty() : lastFailure;
+    }
+
+    private void failed(VmFailure failure, Instant now) {
+        intent = Optional.empty();
+        OutageCause cause = failure.isFailover()
+                ? OutageCause.HOST_LOST
+                : failure.isHeldUp() ? OutageCause.STORAGE : OutageCause.CRASHED;
+        lapse = lapse.map(
+                open -> open.cause == OutageCause.NOT_STARTED ? new Open(open.since, cause, open.host, false) : open);
+        change(cause, false, now);
+    }
+
+    private void confirmed(NodeId by, Instant at) {
+        if (isFirst) {
+            confirmedAt = at;
+        } else if (!at.isAfter(confirmedAt) || at.isBefore(downAt)) {
+            return;
+        }
+        if (lapse.filter(open -> open.cause != OutageCause.UNSEEN).isPresent()) {
+            close(at);
+        } else if (!isOverdue(at)) {
+            close(confirmedAt);
+        } else if (lapse.isEmpty()) {
+            lapse = Optional.of(unconfirmed());
+        } else if (lapse.get().since.plus(UnseenTime.SHORT).isBefore(at)) {
+            // On a host whose polls are always slow, this moment of uptime limits how far back a later outage is dated.
+            close(at.minusMillis(1));
+        }
+        if (intendedAt.isBefore(at)) {
+            intent = Optional.empty();
+        }
+        confirmedAt = at;
+        host = by.value();
+    }
+
+    private void lacks(VmRecord vm, ClusterView view, OutageCause found, Instant now) {
+        // Around the blackout of a live migration, the record and the two hosts' reports disagree for a moment.
+        boolean mayBeBlackout = migratingAt.plus(Watcher.GAP_MAX).isAfter(now)
+                && (found == OutageCause.NOT_STARTED || found == OutageCause.PAUSED);
+        if ((mayBeBlackout || found == OutageCause.UNSEEN) && !isFirst && lapse.isEmpty() && !isOverdue(now)) {
+            return;
+        }
+        boolean isTakenFromHost = !(vm.phase() instanceof Phase.Placed)
+                && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirst);
+        OutageCause cause = found == OutageCause.NOT_STARTED
+                ? intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found)
+                : found;
+        change(cause, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
+    }
+
+    /** A lapse begins at the last confirmation. An unplanned outage keeps its first cause. */
+    private void change(OutageCause cause, boolean isPresumedDown, Instant now) {
+        Open open = lapse.orElseGet(() -> isOverdue(now) ? unconfirmed() : new Open(confirmedAt, cause, host, false));
+        boolean continues = open.cause == cause || (open.cause.isUnplanned() && cause.isUnplanned());
+        if (lapse.isEmpty() || !continues) {
+            downAt = now;
+        }
+        lapse = Optional.of(
+                new Open(open.since, open.cause, open.host, open.isPresumedDown || (continues && isPresumedDown)));
+        if (!continues) {
+            close(now);
+            lapse = Optional.of(new Open(now, cause, host, isPresumedDown));
+        }
+    }
+
+    private boolean isOverdue(Instant time) {
+        return time.isAfter(confirmedAt.plus(Watcher.GAP_MAX));
+    }
+
+    private Open unconfirmed() {
+        return new Open(confirmedAt, OutageCause.UNSEEN, host, false);
+    }
+
+    private void close(Instant at) {
+        lapse.filter(open -> at.isAfter(open.since))
+                .ifPresent(open ->
+                        ended.accept(toProto(open).setUntil(Times.toProto(at)).build()));
+        lapse = Optional.empty();
+    }
+
+    /** Returns the lapse that has not ended yet, if any. It may have begun before the current watch. */
+    Optional<Lapse> current(Instant now) {
+        boolean isUnconfirmed = lapse.isEmpty() && now.isAfter(confirmedAt.plus(CONFIRMATION_AGE_MAX));
+        return (isUnconfirmed ? Optional.of(unconfirmed()) : lapse)
+                .map(open -> toProto(open).build());
+    }
+
+    private Lapse.Builder toProto(Open open) {
+        return Lapse.newBuilder()
+                .setVm(id.value())
+                .setSince(Times.toProto(open.since))
+                .setCause(open.cause.label())
+                .setHost(open.host)
+                .setPresumedDown(open.isPresumedDown);
+    }
+}

@@ -1,0 +1,120 @@
+package io.drover.api.history;
+
+import io.drover.model.OutageCause;
+import io.drover.model.TimeOrder;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GuestRun;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Resolves the time in which no coordinator saw a VM. It becomes uptime only where a host saw the guest running. The
+ * rest is downtime if something indicates an outage, and stays unknown otherwise. Not thread-safe.
+ */
+final class UnseenTime {
+    /** A VM that is found down after a gap up to this length counts as down from its start: an election takes seconds. */
+    static final Duration SHORT = Duration.ofMinutes(1);
+
+    /** How far a host's and a coordinator's times for one change may differ, by their clocks and unwritten data. */
+    private static final Duration TOLERANCE = Duration.ofSeconds(15);
+
+    private final PeriodMap<DownReason> down;
+    private final PeriodMap<DownReason> presumed;
+    private final PeriodMap<Boolean> running = new PeriodMap<>();
+    private final NavigableMap<Instant, GuestRun> byEnd = new TreeMap<>();
+
+    /**
+     * Prepares to resolve one VM's timeline.
+     *
+     * @param down has no value where the VM was up; {@link #resolve} changes it
+     * @param presumed when the VM's host seemed dead
+     * @param runs the VM's runs on all hosts; they may overlap
+     */
+    UnseenTime(PeriodMap<DownReason> down, PeriodMap<DownReason> presumed, List<GuestRun> runs) {
+        this.down = down;
+        this.presumed = presumed;
+        for (GuestRun run : runs) {
+            running.put(Times.fromProto(run.getSince()), Times.fromProto(run.getUntil()), true);
+            if (!run.getEnd().isEmpty()) {
+                byEnd.put(Times.fromProto(run.getUntil()), run);
+            }
+        }
+    }
+
+    void resolve() {
+        unknown().forEach(gap -> running.parts(gap.from(), gap.to()).forEach(run -> down.remove(run.from(), run.to())));
+        unknown().forEach(this::resolve);
+    }
+
+    private void resolve(PeriodMap.Part<DownReason> gap) {
+        Optional<DownReason> before = down.before(gap.from());
+        Optional<GuestRun> run = runEndingAt(gap.from());
+        Optional<DownReason> outage = before.isPresent()
+                ? afterDowntime(gap, before.get())
+                : afterUptime(gap, run.map(ended -> DownReason.of(ended.getEnd(), ended.getHost())));
+        // The hypervisor may have started the guest at any time between its boot and the agent's first poll.
+        Instant end = run.filter(GuestRun::hasBootedAt)
+                .map(ended -> TimeOrder.earlier(gap.to(), Times.fromProto(ended.getBootedAt())))
+                .orElse(gap.to());
+        outage.ifPresent(found -> down.put(gap.from(), end, found));
+    }
+
+    private List<PeriodMap.Part<DownReason>> unknown() {
+        return down.parts().stream().filter(part -> part.value().isUnknown()).toList();
+    }
+
+    private Optional<GuestRun> runEndingAt(Instant time) {
+        return Optional.ofNullable(byEnd.floorEntry(time))
+                .filter(last -> last.getKey().isAfter(time.minus(TOLERANCE)))
+                // If the VM has run again since, that run's end is the one that matters.
+                .filter(last -> running.parts(last.getKey(), time).stream()
+                        .allMatch(later -> later.from().equals(last.getKey())))
+                .map(Map.Entry::getValue);
+    }
+
+    private Optional<DownReason> afterUptime(PeriodMap.Part<DownReason> gap, Optional<DownReason> reported) {
+        Optional<DownReason> next = down.at(gap.to());
+        Optional<DownReason> evidence = reported.or(() -> presumption(gap)).filter(found -> !found.isUnknown());
+        Optional<DownReason> foundSoon = next.filter(found -> isShort(gap));
+        return evidence.filter(UnseenTime::isHostLost)
+                .or(() -> next.filter(UnseenTime::isHostLost))
+                // Only the coordinator knows whether a stop was requested.
+                .or(() -> foundSoon.filter(found -> found.cause().isPlanned()))
+                .or(() -> evidence)
+                .or(() -> foundSoon);
+    }
+
+    private Optional<DownReason> afterDowntime(PeriodMap.Part<DownReason> gap, DownReason before) {
+        boolean isStillDown = down.at(gap.to()).isPresent();
+        boolean isStartReported =
+                !running.parts(gap.to(), gap.to().plus(TOLERANCE)).isEmpty();
+        // A host that boots late after a planned stop of the cluster does not make that stop unplanned.
+        Optional<DownReason> presumption =
+                presumption(gap).filter(found -> before.cause() != OutageCause.CLUSTER_STOPPED);
+        if (!isStillDown && !isStartReported && !isShort(gap)) {
+            return presumption;
+        }
+        boolean isMoveInterrupted = before.cause() == OutageCause.HOST_WORK
+                && gap.length().compareTo(LapseTracker.START_TIME) > 0
+                && down.at(gap.to()).filter(next -> next.cause().isPlanned()).isEmpty();
+        return presumption.or(
+                () -> Optional.of(isMoveInterrupted ? new DownReason(OutageCause.NOT_STARTED, before.host()) : before));
+    }
+
+    private Optional<DownReason> presumption(PeriodMap.Part<DownReason> gap) {
+        return presumed.parts(gap.from(), gap.to()).stream().findFirst().map(PeriodMap.Part::value);
+    }
+
+    private static boolean isShort(PeriodMap.Part<DownReason> gap) {
+        return gap.length().compareTo(SHORT) <= 0;
+    }
+
+    private static boolean isHostLost(DownReason downtime) {
+        return downtime.cause() == OutageCause.HOST_LOST;
+    }
+}

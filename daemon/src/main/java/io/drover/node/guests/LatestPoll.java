@@ -1,0 +1,82 @@
+package io.drover.node.guests;
+
+import io.drover.engine.agent.NodeCore;
+import io.drover.engine.agent.NodeEvent;
+import io.drover.model.GuestPoll;
+import io.drover.model.GuestStatus;
+import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
+import io.drover.model.VmId;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** Keeps the last successful poll of the hypervisor. Runs on the node's loop, except for the getters. */
+final class LatestPoll {
+    /** A slow answer may describe any moment since the request, so it is dated at most this long after the request. */
+    private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
+
+    private static final Duration GAP = Duration.ofSeconds(3);
+
+    private final NodeId self;
+    private final NodeCore core;
+    private long requestId;
+    private Instant requestedAt = Instant.EPOCH;
+    private volatile Optional<GuestPoll> latest = Optional.empty();
+    private volatile List<GuestPoll> recent = List.of();
+
+    LatestPoll(NodeId self, NodeCore core) {
+        this.self = self;
+        this.core = core;
+    }
+
+    void requested(long id, Instant now) {
+        requestId = id;
+        requestedAt = now;
+    }
+
+    /** Call this after the core has handled the answer, because the core decides which guest is which VM. */
+    void answered(NodeEvent.Looked answer, Instant now) {
+        if (answer.id() != requestId) {
+            return;
+        }
+        Map<String, GuestStatus> listed = new HashMap<>();
+        answer.guests().forEach(guest -> listed.put(key(guest), guest));
+        Map<VmId, GuestStatus> guests = new LinkedHashMap<>();
+        Set<VmId> owned = new LinkedHashSet<>();
+        for (GuestStatus known : core.guests()) {
+            GuestStatus found = listed.get(key(known));
+            if (found != null) {
+                guests.put(known.vm(), found);
+            }
+            if (core.record(known.vm())
+                    .filter(seen -> seen.record().phase().nodes().contains(self))
+                    .isPresent()) {
+                owned.add(known.vm());
+            }
+        }
+        GuestPoll poll = new GuestPoll(TimeOrder.earlier(now, requestedAt.plus(ANSWER_TIME)), guests, owned);
+        boolean followsGap =
+                latest.filter(last -> last.at().plus(GAP).isAfter(poll.at())).isEmpty();
+        recent = followsGap ? List.of(poll) : List.of(recent.get(0), poll);
+        latest = Optional.of(poll);
+    }
+
+    private static String key(GuestStatus guest) {
+        return guest.hypervisorId().isEmpty() ? guest.vm().plain().value() : guest.hypervisorId();
+    }
+
+    Optional<GuestPoll> get() {
+        return latest;
+    }
+
+    List<GuestPoll> recent() {
+        return recent;
+    }
+}
