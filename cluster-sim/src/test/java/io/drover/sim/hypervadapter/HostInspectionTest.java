@@ -194,6 +194,16 @@ class HostInspectionTest {
     // ---- guests
 
     @Test
+    void staleRegistrationOfAHostThatHasJustReturnedIsNoWarning() throws IOException {
+        site.runningVmIn(PLACE);
+        site.hosts.powerOff("HV1");
+        site.two.start(spec());
+        site.hosts.powerOn("HV1");
+
+        assertThat(guests(VM)).isEmpty();
+    }
+
+    @Test
     void vmThatDoesNotReachItsStorageOrGetsErrorsFromItIsAWarning() {
         site.runningVmIn(PLACE);
         assertThat(guests(VM)).isEmpty();

@@ -81,7 +81,7 @@ class StaleRegistrationTest {
     void isToldAndKeepsTheVmOutAndNothingOfItIsDestroyed() {
         assertThat(returned.guests()).singleElement().satisfies(guest -> {
             assertThat(guest.state()).isEqualTo(GuestState.OFF);
-            assertThat(guest.message()).contains("storage cannot be reached");
+            assertThat(guest.message()).contains("the VM has moved to another host");
         });
         refused(
                 Kind.REFUSED,

@@ -210,10 +210,9 @@ final class ActionResults {
     }
 
     private void notRetired(TrackedVm vm, GuestCall call, String why) {
-        if (!vm.whyNotRetired.equals(why)) {
+        if (vm.retirementAlarm.failed(why, call.kind() == GuestCall.Kind.RETIRE_TO_START, core.now)) {
             tellFailure(vm, call, why);
         }
-        vm.whyNotRetired = why;
     }
 
     private void selfFenceAgain(TrackedVm vm, GuestCall call) {

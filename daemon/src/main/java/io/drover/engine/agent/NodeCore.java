@@ -466,7 +466,7 @@ public final class NodeCore {
         Map<VmId, String> retired = new HashMap<>();
         core.vms.values().stream()
                 .filter(vm -> vm.identity.hasRetired())
-                .forEach(vm -> retired.put(vm.id, vm.whyNotRetired));
+                .forEach(vm -> retired.put(vm.id, vm.retirementAlarm.problem(core.now)));
         Map<VmId, CopyReport> reports = new HashMap<>();
         core.vms.values().forEach(vm -> vm.identity.copyReport().ifPresent(copy -> reports.put(vm.id, copy)));
         return surveys.abilities()

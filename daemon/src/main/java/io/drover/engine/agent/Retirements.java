@@ -24,9 +24,9 @@ final class Retirements {
 
     /** Returns the duty that follows from a registration of another definition, or empty if the usual rules apply. */
     Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
+        vm.retirementAlarm.observe(vm.identity.hasRetired(), core.now);
         if (!vm.identity.hasRetired()) {
             vm.retirement.reset();
-            vm.whyNotRetired = "";
         }
         // Restored records may name a definition that has been replaced since.
         if (!core.copiesDefinitions()

@@ -47,9 +47,7 @@ final class TrackedVm {
     final KnownAttempt attempt = new KnownAttempt();
     final HandOverProgress handOver = new HandOverProgress();
     final Repetition retirement = new Repetition(new BackOff(Duration.ofSeconds(2), Duration.ofSeconds(15)));
-
-    /** What has kept its retired registration from being removed; empty if nothing has. */
-    String whyNotRetired = "";
+    final RetirementAlarm retirementAlarm = new RetirementAlarm();
 
     // ---- what the core has asked for
     final PendingActions pending = new PendingActions();

@@ -146,7 +146,10 @@ public record SystemFacts(
     /** Describes a storage or overall health problem; empty if there is none. */
     public String illness() {
         if (isStorageLost()) {
-            return "its storage cannot be reached: restore the host's access to it";
+            // Hyper-V gives a stale registration the same status.
+            return hasMemory()
+                    ? "its storage cannot be reached: restore the host's access to it"
+                    : "Hyper-V cannot open its configuration: the VM has moved to another host, or its files are unavailable";
         } else if (hasCriticalIo()) {
             return "its disks answer with a critical error (OperationalStatus " + CRITICAL_IO
                     + "): look at its storage, and whether it is full";

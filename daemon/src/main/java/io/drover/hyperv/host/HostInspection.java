@@ -32,6 +32,7 @@ public final class HostInspection {
     private final Endings endings;
     private final Optional<WantedSettings> wanted;
     private final InstantSource clock;
+    private final UnreadableRegistrations unreadable = new UnreadableRegistrations();
 
     /**
      * Creates an inspection of one host.
@@ -102,6 +103,8 @@ public final class HostInspection {
         Map<String, Integer> values = action.ofAll(calls);
         return vms.stream()
                 .filter(each -> values.getOrDefault(each.guid(), 0) != AutomaticAction.NOTHING)
+                // A configuration that Hyper-V cannot open may have no values. The check of the guests reports that.
+                .filter(each -> values.getOrDefault(each.guid(), 0) != 0 || !UnreadableRegistrations.isUnreadable(each))
                 .map(each -> putRight(action, each, values.getOrDefault(each.guid(), 0)))
                 .toList();
     }
@@ -145,6 +148,7 @@ public final class HostInspection {
     /** Reports unhealthy clustered VMs from the last listing, without calling the host. */
     public List<HostFinding> guests(List<SystemFacts> listed, Predicate<SystemFacts> clustered) {
         return listed.stream()
+                .filter(unreadable.toCheck(listed, clock.instant()))
                 .filter(each -> !each.illness().isEmpty() && clustered.test(each))
                 .map(each -> new HostFinding(HealthLevel.WARNING, "VM '" + each.vm() + "': " + each.illness()))
                 .toList();

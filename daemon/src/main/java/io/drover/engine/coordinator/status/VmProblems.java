@@ -160,13 +160,14 @@ final class VmProblems {
     }
 
     /**
-     * Returns the VMs that could not fail over for want of something. While a host is away or VMs are moving, that is
-     * expected, and the cause is told by itself.
+     * Returns the VMs that could not fail over for want of something. While a host is away or is removing its
+     * stale registrations, or VMs are moving, that is expected, and the cause is told by itself.
      */
     static List<Fault> ofUnsafeVms(ClusterView view, Validation validation) {
         boolean isAtRest = view.nodes().values().stream()
                         .allMatch(node -> node.record().witness()
-                                || NodeStates.closed(node, view).isEmpty())
+                                || (NodeStates.closed(node, view).isEmpty()
+                                        && !node.abilities().retired().containsValue("")))
                 && view.findings().health().lostSince().isEmpty()
                 && hasNoRunningOperation(view);
         return validation.failovers().entrySet().stream()
@@ -179,7 +180,8 @@ final class VmProblems {
     /** Returns the stale registrations that a node reports. A VM's only registration is never among them. */
     static List<Fault> ofRegistrations(NodeView node, ClusterView view) {
         SortedMap<VmId, String> reasons = new TreeMap<>(node.abilities().retired());
-        reasons.replaceAll((vm, why) -> why.isEmpty() ? "it is about to be removed" : why);
+        // The agent gives a reason once the removal is overdue.
+        reasons.values().removeIf(String::isEmpty);
         String remedy = view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS
                 ? "Drover removes it after: drover upgrade commit"
                 : "it is removed once the VM's host has moved the definition; if that fails, the VM's events say why";
