@@ -25,6 +25,8 @@ import { cutNames, isOnFirstScreen, repeatedSentences } from "./reading.js";
 /** How long the file server keeps a dead host's files open. That is the time for reading the page while its VMs wait. */
 const HANDLE_SECONDS = 120;
 
+let returnedAt;
+
 const said = (text) => page.locator(".verdict").getByText(text);
 const offered = (name) => page.locator(".verdict :is(a, button)", { hasText: name });
 const row = (vm) => page.locator("tbody tr", { hasText: vm });
@@ -69,10 +71,17 @@ test("on a quiet day, it counts the VMs that are not protected and warns of noth
   await button("Add 26 VMs").click();
   await confirm("Add");
   await shows("#figures", "25 of 26 VMs running");
-  const verdict = said("Nothing is wrong. 20 VMs protected, 5 not.");
+  const verdict = said("Nothing is wrong. 20 VMs protected, 5 not, 1 off.");
   await assertReadable("quiet", "Hosts", [verdict]);
   assert.equal(await page.locator(".host.good").count(), 3);
   await assertReadable("quiet", "VMs", [verdict]);
+  assert.match(await row("Template 2022").innerText(), /node1/);
+  const { vms } = await drover("validate");
+  assert.match(vms.find((vm) => vm.name === "Win11 Empfang").failover.why, /no other host could start it/);
+  assert.deepEqual(
+    vms.map((vm) => vm.name).filter((name) => name.startsWith("web")),
+    ["web1", "web2", "web10"],
+  );
 });
 
 test("a failed drain and a hardware fault are one line each, with the button that helps", async () => {
@@ -122,6 +131,7 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
 
 test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
   await said(/VMs are back/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
+  returnedAt = new Date();
   await emulate("power-on", { host: "hv2" });
   startAgent("node2");
   await eventually(async () => assert.deepEqual(await registeredOn("hv2"), ["Lokal"]));
@@ -132,6 +142,16 @@ test("after the host has returned, only the failover is told, and its VMs could 
   const atOnce = [said(/node2 was lost .* VMs are back/), offered("What happened"), said("Nothing is wrong")];
   await assertReadable("returned", "VMs", atOnce);
   await assertReadable("returned", "Hosts", atOnce);
+});
+
+test("the host's return has raised no warning", async () => {
+  const answer = await page.request.post(new URL("/api/v1/ListEvents", page.url()).href, { data: { limit: 500 } });
+  const events = (await answer.json()).events.filter(({ at }) => new Date(at) > returnedAt);
+  assert.ok(events.some(({ text }) => text.includes("its stale registration is removed")));
+  assert.deepEqual(
+    events.filter(({ severity }) => severity !== "Info").map(({ subject, text }) => `${subject} ${text}`),
+    [],
+  );
 });
 
 test("the page has no error", () => assert.deepEqual(complaints, []));

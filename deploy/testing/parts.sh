@@ -189,7 +189,7 @@ run_part() { # PART
         mistakes) run_classes 'PlantedMistakes*Test' ;;
         crashes) run_classes TakeoverCrashesTest ;;
         page) build && deploy/check-page ;;
-        situations) build && deploy/check-page --situations ;;
+        situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
         login) build && deploy/check-page --login ;;
         scripts) build && run_scripts ;;
         wine) build && run_wine ;;

@@ -104,7 +104,7 @@ public final class StateWatch {
                 silence.map(time -> "no report for " + time.toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
             case QUARANTINED -> "was lost too often";
-            case DOWN -> "runs no VMs";
+            case DOWN -> "runs no protected VMs";
         };
         EventKind kind = state == NodeState.ISOLATED ? EventKind.NODE_ISOLATED : EventKind.NODE_STATE_CHANGED;
         Reason reason =

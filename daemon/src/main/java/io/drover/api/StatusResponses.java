@@ -20,6 +20,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.GuestReport;
 import io.drover.model.LeaseState;
@@ -83,8 +84,13 @@ public final class StatusResponses {
                 .setSettings(SettingsCodec.toProto(view.settings()));
         Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm));
         answer.setQuorum(toProto(diagnosis.quorum()));
+        RemainingVms remaining = new RemainingVms(view);
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
+            remaining
+                    .on(node)
+                    .forEach((vm, note) ->
+                            status.addRemainingVmsBuilder().setName(vm.value()).setNote(note));
             since.apply("node/" + node.id()).ifPresent(at -> status.setSince(Times.toProto(at)));
             Optional.ofNullable(validation.drains().get(node.id())).ifPresent(drain -> status.setDrain(toProto(drain)));
             answer.addNodes(status);
@@ -289,6 +295,7 @@ public final class StatusResponses {
                 .setRestarts(vm.failures().size())
                 .setSpec(VmCodec.toProto(vm.spec()))
                 .setDrainedFrom(vm.drainedFrom().map(NodeId::value).orElse(""));
+        RemainingVms.hostOf(vm, view).map(NodeId::value).ifPresent(status::setRegisteredNode);
         vm.lastMigration().ifPresent(result -> status.setLastMigration(VmCodec.toProto(result)));
         vm.failures().forEach(failure -> status.addFailures(VmCodec.toProto(failure)));
         if (vm.phase() instanceof Phase.Migrating migrating) {

@@ -75,6 +75,7 @@ final class FencingCommands {
                     ? "\n  - it has no VMs"
                     : "\n  - these start on other nodes at once" + unlessDisarmed(status) + ": "
                             + String.join(", ", node.getVmsList())
+                            + "\n  - those that are not protected wait for: drover vm start"
                             + "\n  - if it still runs one of them, that VM runs twice and its disk is ruined";
             return carryOutDanger(
                     client,

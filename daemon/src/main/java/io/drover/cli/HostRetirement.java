@@ -108,7 +108,7 @@ final class HostRetirement {
                 removal.awaitDown("its agent still runs; ZooKeeper may have no majority without it");
                 PrivateFiles.write(marks.left(), "");
             });
-            removal.planRemoval();
+            removal.planRemoval(node);
         });
         file.content().tls().ifPresent(tls -> planKeys(removal, tls));
         removal.plan("note on this host that it has left", () -> {

@@ -2,6 +2,7 @@ package io.drover.cli;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.output.Quantities;
@@ -17,6 +18,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListCertificatesRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RemainingVm;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RequestContext;
@@ -49,6 +51,7 @@ final class NodeRemoval {
     private final ClusterClient client;
     private final String name;
     private final Duration limit;
+    private List<RemainingVm> remaining = List.of();
 
     /** Takes, beside its parts, the node's name and the limit for each wait. */
     NodeRemoval(BaseCommand command, ClusterClient client, String name, Duration limit) {
@@ -173,22 +176,46 @@ final class NodeRemoval {
         }
     }
 
-    void planRemoval() {
+    void planRemoval(NodeStatus node) {
+        remaining = node.getRemainingVmsList();
+        if (!node.hasHeardAgo() && !node.getWitness()) {
+            program.note(
+                    name + " has not reported to this coordinator, so it may have unclustered VMs that are not listed");
+        }
         plan("remove node " + name + " and forget its VMs that are not clustered", () -> {
             awaitDown("its agent is running");
-            RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
-                    .setContext(context(false))
-                    .setNode(name)
-                    .setForce(true)
-                    .build();
-            client.write(stub -> stub.removeNode(request));
+            remove(false);
         });
     }
 
+    /** Throws the cluster's refusal, which says how to release them, if the node still owns VMs. */
+    void requireNoVms(NodeStatus node) {
+        if (node.getVmsCount() > 0) {
+            remove(true);
+        }
+    }
+
+    private void remove(boolean isDry) {
+        RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .setForce(true)
+                .build();
+        client.write(stub -> stub.removeNode(request));
+    }
+
+    /** Returns none for a cluster without TLS. */
     static List<CertificateStatus> certificates(ClusterClient client) {
-        return client.read(stub ->
-                        ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
-                .getCertificatesList();
+        try {
+            return client.read(stub ->
+                            ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
+                    .getCertificatesList();
+        } catch (CommandException e) {
+            if (e.refusal() == RefusalCode.UNKNOWN_CALL) {
+                return List.of();
+            }
+            throw e;
+        }
     }
 
     List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
@@ -233,6 +260,8 @@ final class NodeRemoval {
 
     /** Shows the steps, or carries them out. Returns false if the operator declines. */
     boolean carryOut(boolean isDryRun) {
+        remaining.forEach(
+                vm -> program.note("VM " + vm.getName() + " is still registered on " + name + ": " + vm.getNote()));
         if (isDryRun || program.asks()) {
             steps.forEach(step -> program.note(step.text));
         }
@@ -254,10 +283,11 @@ final class NodeRemoval {
         return true;
     }
 
-    /** Returns the steps for {@code -o json}. */
+    /** Returns the steps and the remaining VMs for {@code -o json}. */
     ObjectNode effects() {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         steps.stream().map(Step::text).forEach(answer.putArray("effects")::add);
+        answer.set("remainingVms", ProtoJson.array(remaining));
         return answer;
     }
 }

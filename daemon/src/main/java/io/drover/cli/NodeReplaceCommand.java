@@ -49,28 +49,32 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         Optional<NodeStatus> node = removal.node();
         if (node.isPresent()) {
             requireDead(node.get());
+            removal.requireNoVms(node.get());
             removal.planVote(node.get());
-            removal.planRemoval();
+            removal.planRemoval(node.get());
         } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
             throw CommandException.of(
                     ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
         }
         String next = successor == null ? name : successor;
-        createToken(client, next, true);
+        Optional<String> manualJoin = joinWithoutToken(client, next);
         // Asked now, because the caller's credentials may be revoked by the end.
         List<Rack> racks = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
                 .getRacksList();
         List<String> leftOut =
                 Inheritance.leftOut(name, next, racks, client.status().getVmsList());
         removal.planRevocation(name, AccessRole.AGENT);
-        removal.plan(
-                "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
+        if (manualJoin.isEmpty()) {
+            removal.plan(
+                    "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
+        }
         // These may be the caller's own credentials.
         removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
         if (!removal.carryOut(isDryRun())) {
             return ExitCode.FAILED;
         }
         leftOut.forEach(program()::note);
+        manualJoin.ifPresent(program()::note);
         program()
                 .printer()
                 .print(
@@ -80,20 +84,30 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
     }
 
     private void requireDead(NodeStatus node) {
-        String what = "node " + name + " is not replaced";
         if (node.getState() != NodeState.NODE_STATE_DOWN) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    what,
+                    "node " + name + " is not replaced",
                     "it is not down",
                     "if it works: add the new host, then run 'drover node leave --for-good' on the old one",
                     "if it is off for good: drover node confirm-dead " + name + " --reason TEXT");
-        } else if (node.getVmsCount() > 0) {
-            throw CommandException.of(
-                    ExitCode.REFUSED,
-                    what,
-                    "it still owns " + node.getVmsCount() + " VMs",
-                    "drover arm, if automatic action is off");
+        }
+    }
+
+    /** Says how the new host joins a cluster that issues no tokens; empty if a token can be created. */
+    private Optional<String> joinWithoutToken(ClusterClient client, String next) {
+        try {
+            createToken(client, next, true);
+            return Optional.empty();
+        } catch (CommandException e) {
+            String join = "this cluster has no join tokens: configure the agent of " + next
+                    + " like the others, and start it";
+            return Optional.of(
+                    switch (e.refusal()) {
+                        case UNKNOWN_CALL -> join;
+                        case EXTERNAL_PKI -> join + "; revoke the old certificate: drover certs revoke SERIAL --force";
+                        default -> throw e;
+                    });
         }
     }
 

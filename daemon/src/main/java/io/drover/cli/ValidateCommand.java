@@ -19,7 +19,9 @@ import io.drover.model.Fault;
 import io.drover.model.FaultKind;
 import io.drover.model.Labelled;
 import io.drover.model.ObstacleKind;
+import io.drover.model.text.NameOrder;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverAdvice;
@@ -32,6 +34,7 @@ import io.drover.proto.v1.RehearsalServiceGrpc;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmStatus;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
@@ -63,10 +66,13 @@ final class ValidateCommand extends BaseCommand.Client {
                     "see why with: drover status");
         }
         List<VmStatus> vms = names.isEmpty()
-                ? status.getVmsList()
+                ? status.getVmsList().stream()
+                        .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
+                        .toList()
                 : names.stream().map(name -> Lookup.vm(status, name)).toList();
         List<NodeStatus> hosts = status.getNodesList().stream()
                 .filter(node -> names.isEmpty() && node.hasDrain())
+                .sorted(Comparator.comparing(NodeStatus::getName, NameOrder::compare))
                 .toList();
         if (status.getNodesList().stream().noneMatch(NodeStatus::hasDrain) && status.getVmsCount() > 0) {
             throw CommandException.of(
@@ -172,7 +178,7 @@ final class ValidateCommand extends BaseCommand.Client {
             Outlook outlook = vm.getFailover();
             ofVms.row(
                     vm.getName(),
-                    vm.getNode(),
+                    VmHosts.of(vm),
                     vm.hasFailover() ? answer(outlook, "to " + outlook.getTarget()) : "",
                     vm.hasFailover()
                             ? outlook.getWhy()

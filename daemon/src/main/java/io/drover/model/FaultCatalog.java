@@ -337,7 +337,8 @@ public final class FaultCatalog {
             case ARM -> "when the work is done: drover arm";
             case START_HOST -> "start the host and its agent; it rejoins by itself";
             case CHECK_HOST ->
-                "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject;
+                "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
+                        + " --reason TEXT";
             case CLEAR_QUARANTINE -> "find out why it was lost so often, then: drover node clear-quarantine " + subject;
             case DRAIN_AGAIN ->
                 "see what keeps its VMs there, and decide about them with --immovable: drover node drain " + subject

@@ -409,8 +409,18 @@ public final class Obstacles {
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
                         care,
-                        "it is only " + care,
+                        "it is not protected (care=" + care + ")",
                         "drover vm set " + vm.id().argument() + " care=protected"))
+                .holding(vm.id());
+    }
+
+    /** For an unprotected VM whose other hosts lack something that it needs. */
+    public static Obstacle notProtectable(VmSpec vm, String why) {
+        return of(
+                        ObstacleKind.NOT_PROTECTED,
+                        Words.of(vm.care()),
+                        why,
+                        "drover vm explain " + vm.id().argument())
                 .holding(vm.id());
     }
 

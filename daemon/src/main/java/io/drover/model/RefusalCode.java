@@ -38,6 +38,12 @@ public enum RefusalCode implements Labelled {
     /** The node has no vote of its own to give up. */
     NOT_A_VOTER,
 
+    /** The agent does not offer the call: it is too old, or the call needs TLS. */
+    UNKNOWN_CALL,
+
+    /** The cluster's certificates come from an external PKI, so it issues no certificates or join tokens. */
+    EXTERNAL_PKI,
+
     /** The caller's certificate is revoked. */
     CERTIFICATE_REVOKED,
 

@@ -6,6 +6,7 @@ import io.drover.api.ReportServer;
 import io.drover.config.AgentConfig;
 import io.drover.coordination.Coordination;
 import io.drover.engine.coordinator.Coordinator;
+import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Refusal;
 import io.drover.fencing.redfish.RedfishDevice;
@@ -48,7 +49,6 @@ import io.grpc.BindableService;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -194,12 +194,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     private void probeChanged(ProbeStatus now) {
         loop.execute(() -> {
             Severity severity = now.level() == HealthLevel.HEALTHY ? Severity.INFO : Severity.WARNING;
-            String level = now.level().name().toLowerCase(Locale.ROOT);
-            reasons.tell(Reason.of(
-                    severity,
-                    EventKind.HEALTH,
-                    config.node(),
-                    "probe " + now.name() + " is " + level + ": " + now.evidence()));
+            reasons.tell(Reason.of(severity, EventKind.HEALTH, config.node(), HostHealth.text(now)));
             node.changed();
         });
     }

@@ -39,10 +39,13 @@ import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Wires up an agent's keys, and keeps them and the revocations current. Thread-safe. */
 final class AgentTls implements AutoCloseable {
@@ -52,6 +55,7 @@ final class AgentTls implements AutoCloseable {
     private final NodeTls tls;
     private final PageKeys pageKeys;
     private final Logins logins;
+    private volatile @Nullable Invitations invitations;
     private volatile InstantSource clock;
     private final Reasons reasons;
     private final List<Channels> channels = new CopyOnWriteArrayList<>();
@@ -127,7 +131,12 @@ final class AgentTls implements AutoCloseable {
     Optional<PageAccess> pageAccess() {
         return tls.mode().acceptsPlain()
                 ? Optional.empty()
-                : Optional.of(new PageAccess(tls.keys(), pageKeys.context(), logins));
+                : Optional.of(new PageAccess(tls.keys(), pageKeys.context(), logins, this::restrictToken));
+    }
+
+    /** No token exists before {@link #start}. */
+    private void restrictToken(String token, BooleanSupplier isAuthorized) {
+        Objects.requireNonNull(invitations).restrict(token, isAuthorized);
     }
 
     ProbeStatus probe() {
@@ -153,7 +162,7 @@ final class AgentTls implements AutoCloseable {
     AccessServer start(ClusterAccess cluster, ZooKeeperCoordination coordination) {
         LedgerExchange exchange = new LedgerExchange(certificates, logins, () -> partner(cluster));
         upkeep.every(TlsKeys.RELOAD_EVERY, () -> refresh(exchange));
-        Invitations invitations = new Invitations(
+        invitations = new Invitations(
                 config.advertisedGrpc().toString(),
                 config.zookeeper().connect(),
                 new StoredEnsemble(config.zookeeper(), coordination.ensemble()),

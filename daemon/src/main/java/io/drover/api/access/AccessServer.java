@@ -5,6 +5,7 @@ import io.drover.model.ErrorKind;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.Reason;
+import io.drover.model.RefusalCode;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.Severity;
@@ -254,7 +255,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     @Override
     public void join(JoinRequest request, StreamObserver<JoinResponse> out) {
         answer(out, () -> {
-            JoinResponse.Builder answer = invitations.redeem(request, keys);
+            JoinResponse.Builder answer = invitations.redeem(request);
             events.accept(Reason.of(Severity.INFO, EventKind.ACCESS, answer.getNode(), "has used its join token"));
             certificates.merge(
                     keys.ledger().readmitting(answer.getNode()).stream().toList());
@@ -273,11 +274,12 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     private void requireAuthority() {
         if (!certificates.hasAuthority()) {
             throw new RequestException(RequestError.of(
-                    ErrorKind.REFUSED,
-                    "this cluster issues no certificates",
-                    "they come from your own PKI",
-                    "have your PKI issue one for CN=NAME,OU=ROLE,O="
-                            + keys.subject().cluster()));
+                            ErrorKind.REFUSED,
+                            "this cluster issues no certificates",
+                            "they come from your own PKI",
+                            "have your PKI issue one for CN=NAME,OU=ROLE,O="
+                                    + keys.subject().cluster())
+                    .coded(RefusalCode.EXTERNAL_PKI));
         }
     }
 

@@ -28,6 +28,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /** The join tokens that this agent has created, and the place that each new host gets. Kept in memory. Thread-safe. */
@@ -49,7 +50,7 @@ public final class Invitations {
     private final Map<NodeId, Invitation> open = new HashMap<>();
 
     private record Invitation(
-            NodeId node, String secret, Optional<Integer> replaces, X509Certificate askedWith, Instant expires) {}
+            NodeId node, String secret, Optional<Integer> replaces, BooleanSupplier isAuthorized, Instant expires) {}
 
     /**
      * Starts without tokens.
@@ -79,10 +80,18 @@ public final class Invitations {
         if (!request.getContext().getDryRun()) {
             JoinToken token = JoinToken.create(keys.identity().certificate(), address);
             dropExpired();
-            open.put(node, new Invitation(node, token.secret(), replaces, askedWith, expires));
+            open.put(node, new Invitation(node, token.secret(), replaces, () -> keys.isStillValid(askedWith), expires));
             answer.setToken(token.format());
         }
         return answer.build();
+    }
+
+    /** Makes a token that the agent has requested for somebody else valid only while that person's credentials are. */
+    public synchronized void restrict(String token, BooleanSupplier isAuthorized) {
+        String secret = JoinToken.parse(token).orElseThrow().secret();
+        open.replaceAll((node, each) -> each.secret.equals(secret)
+                ? new Invitation(node, secret, each.replaces, isAuthorized, each.expires)
+                : each);
     }
 
     private Optional<Integer> serverOf(String node) {
@@ -114,17 +123,17 @@ public final class Invitations {
     }
 
     /** Uses up a token, and returns the new node's name and ZooKeeper servers. After a failure the token stays valid. */
-    synchronized JoinResponse.Builder redeem(JoinRequest request, TlsKeys keys) {
+    synchronized JoinResponse.Builder redeem(JoinRequest request) {
         dropExpired();
         byte[] secret = request.getSecret().getBytes(StandardCharsets.UTF_8);
         Invitation invitation = open.values().stream()
                 .filter(each -> MessageDigest.isEqual(secret, each.secret.getBytes(StandardCharsets.UTF_8)))
-                .filter(each -> keys.isStillValid(each.askedWith))
+                .filter(each -> each.isAuthorized.getAsBoolean())
                 .findAny()
                 .orElseThrow(() -> new RequestException(RequestError.of(
                         ErrorKind.REFUSED,
                         "the token is not valid",
-                        "it was used, it is over an hour old, its author is revoked, or its agent has restarted",
+                        "it was used, it is over an hour old, its author is revoked or logged out, or its agent has restarted",
                         "create another on a node of the cluster: drover node token NAME")));
         JoinResponse.Builder answer =
                 place(request.getServer(), invitation.replaces).setNode(invitation.node.value());

@@ -8,6 +8,7 @@ import io.drover.api.ProblemTrailer;
 import io.drover.api.json.JsonMessages;
 import io.drover.api.json.ProtoJson;
 import io.drover.model.RefusalCode;
+import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
 import io.drover.proto.v1.RequestContext;
@@ -22,6 +23,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Iterator;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -34,8 +36,10 @@ final class ApiCalls {
     private static final int REQUEST_BYTES_MAX = 1 << 20;
 
     private final Supplier<Channel> agent;
+    private final Optional<PageAccess> access;
 
-    ApiCalls(Supplier<Channel> agent) {
+    ApiCalls(Supplier<Channel> agent, Optional<PageAccess> access) {
+        this.access = access;
         this.agent = agent;
     }
 
@@ -62,6 +66,11 @@ final class ApiCalls {
         }
         try {
             Message answer = ClientCalls.blockingUnaryCall(agent.get(), method.grpc(), options(), request.build());
+            if (answer instanceof CreateJoinTokenResponse created
+                    && !created.getToken().isEmpty()) {
+                // The service has seen only the agent's certificate.
+                access.orElseThrow().restrictToken().accept(created.getToken(), visitor.isStillValid());
+            }
             return new Page(200, Page.JSON, ProtoJson.prettyBytes(answer));
         } catch (StatusRuntimeException e) {
             Problem problem = problem(e);

@@ -3,6 +3,7 @@ package io.drover.api.http;
 import com.google.protobuf.Message;
 import io.drover.api.access.MethodRoles;
 import io.drover.platform.messages.SettingFields;
+import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.VmSpec;
@@ -12,9 +13,10 @@ import java.io.InputStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
- * A method of {@code ClusterService} as HTTP offers it.
+ * A gRPC method as HTTP offers it.
  *
  * @param name as in the proto file, such as {@code DrainNode}
  * @param role the least role that may call it
@@ -22,11 +24,24 @@ import java.util.Objects;
 record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRole role) {
     static final String PREFIX = "/api/v1/";
 
-    /** Returns all methods, in the order of the proto file. */
-    @SuppressWarnings("unchecked") // generated stubs carry messages only
+    /** Returns the methods of {@code ClusterService}, and those of {@code AccessService} that replace a host. */
     static List<ApiMethod> all() {
-        return ClusterServiceGrpc.getServiceDescriptor().getMethods().stream()
-                .map(method -> new ApiMethod(
+        return of(Stream.concat(
+                ClusterServiceGrpc.getServiceDescriptor().getMethods().stream(),
+                Stream.of(
+                        AccessServiceGrpc.getListCertificatesMethod(),
+                        AccessServiceGrpc.getRevokeCertificateMethod(),
+                        AccessServiceGrpc.getCreateJoinTokenMethod())));
+    }
+
+    /** Returns those of {@code ClusterService} alone, because a caller without credentials must not obtain keys. */
+    static List<ApiMethod> withoutTls() {
+        return of(ClusterServiceGrpc.getServiceDescriptor().getMethods().stream());
+    }
+
+    @SuppressWarnings("unchecked") // generated stubs carry messages only
+    private static List<ApiMethod> of(Stream<MethodDescriptor<?, ?>> methods) {
+        return methods.map(method -> new ApiMethod(
                         Objects.requireNonNull(method.getBareMethodName()),
                         (MethodDescriptor<Message, Message>) method,
                         MethodRoles.of(method).orElseThrow()))

@@ -29,8 +29,8 @@ final class Headline {
     private Headline() {}
 
     /**
-     * Returns the numbers {@code guarded} and {@code unguarded} of the VMs that should run, and the first {@code causes}
-     * of {@code problems} in all.
+     * Returns the numbers {@code guarded} and {@code unguarded} of the VMs that should run, the number that should be
+     * {@code off}, and the first {@code causes} of {@code problems} in all.
      */
     static ObjectNode of(GetStatusResponse status) {
         Map<Boolean, Long> wanted = status.getVmsList().stream()
@@ -46,6 +46,11 @@ final class Headline {
                 .objectNode()
                 .put("guarded", wanted.getOrDefault(true, 0L))
                 .put("unguarded", wanted.getOrDefault(false, 0L) + outside)
+                .put(
+                        "off",
+                        status.getVmsList().stream()
+                                .filter(vm -> vm.getDesired() == DesiredState.DESIRED_STATE_OFF)
+                                .count())
                 .put("outside", outside)
                 .put("problems", groups.size());
         ArrayNode causes = tree.putArray("causes");

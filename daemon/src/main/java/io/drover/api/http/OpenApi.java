@@ -6,20 +6,20 @@ import io.drover.api.json.JsonSchemas;
 import io.drover.api.json.ProtoJson;
 import io.drover.proto.v1.Problem;
 import io.drover.tls.AccessRole;
+import java.util.List;
 
 /** Generates the OpenAPI document from the gRPC service, so that the two cannot differ. */
 final class OpenApi {
 
     private OpenApi() {}
 
-    static Page document() {
+    static Page document(List<ApiMethod> methods) {
         JsonSchemas schemas = new JsonSchemas();
         ObjectNode document = JsonNodeFactory.instance.objectNode().put("openapi", "3.1.0");
         document.putObject("info").put("title", "Drover").put("version", "1");
         ObjectNode paths = document.putObject("paths");
-        ApiMethod.all()
-                .forEach(method ->
-                        describe(method, paths.putObject(method.path()).putObject("post"), schemas));
+        methods.forEach(
+                method -> describe(method, paths.putObject(method.path()).putObject("post"), schemas));
         ObjectNode components = document.putObject("components");
         components.set("schemas", schemas.all());
         components.putObject("securitySchemes").putObject("certificate").put("type", "mutualTLS");

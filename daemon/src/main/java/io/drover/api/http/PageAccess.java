@@ -2,6 +2,8 @@ package io.drover.api.http;
 
 import io.drover.api.access.Logins;
 import io.drover.tls.TlsKeys;
+import java.util.function.BiConsumer;
+import java.util.function.BooleanSupplier;
 import javax.net.ssl.SSLContext;
 
 /**
@@ -9,5 +11,7 @@ import javax.net.ssl.SSLContext;
  *
  * @param keys checks client certificates
  * @param tls the context of the page's port
+ * @param restrictToken makes a join token valid only while a condition holds
  */
-public record PageAccess(TlsKeys keys, SSLContext tls, Logins logins) {}
+public record PageAccess(
+        TlsKeys keys, SSLContext tls, Logins logins, BiConsumer<String, BooleanSupplier> restrictToken) {}

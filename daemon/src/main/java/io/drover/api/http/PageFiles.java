@@ -21,6 +21,8 @@ final class PageFiles {
             "overview",
             "hosts",
             "host",
+            "eviction",
+            "eviction-plan",
             "vm",
             "graph",
             "availability",

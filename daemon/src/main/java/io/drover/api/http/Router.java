@@ -50,7 +50,7 @@ final class Router implements HttpHandler {
         this.rate = new CallRate(REQUESTS_PER_SECOND, BURST, nanoTime);
         this.access = access;
         this.entrance = access.map(closed -> new Entrance(closed.logins(), nanoTime));
-        this.routes = new Routes(pages, access.isPresent() ? "https" : "http", nanoTime);
+        this.routes = new Routes(pages, access, nanoTime);
     }
 
     @Override
@@ -89,18 +89,10 @@ final class Router implements HttpHandler {
         try {
             Optional<Visitor> visitor = Visitor.ofClosedPort(exchange, access.get());
             return visitor.isPresent()
-                    ? page(exchange, path, visitor.get()).asLongAs(() -> isStillKnown(exchange, access.get()))
+                    ? page(exchange, path, visitor.get()).asLongAs(visitor.get().isStillValid())
                     : entrance.orElseThrow().refusal(exchange, path);
         } catch (CertificateException e) {
             return refusal(exchange, 403, String.valueOf(e.getMessage()));
-        }
-    }
-
-    private static boolean isStillKnown(HttpExchange exchange, PageAccess access) {
-        try {
-            return Visitor.ofClosedPort(exchange, access).isPresent();
-        } catch (CertificateException e) {
-            return false;
         }
     }
 

@@ -5,6 +5,7 @@ import io.drover.api.http.Pages.Condition;
 import io.drover.tls.AccessRole;
 import java.io.IOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;
@@ -43,9 +44,10 @@ final class Routes {
     private final LiveStatus live;
     private final String scheme;
 
-    Routes(Pages pages, String scheme, LongSupplier nanoTime) {
+    Routes(Pages pages, Optional<PageAccess> access, LongSupplier nanoTime) {
         this.live = new LiveStatus(pages::status, nanoTime);
-        this.scheme = scheme;
+        this.scheme = access.isPresent() ? "https" : "http";
+        List<ApiMethod> methods = access.isPresent() ? ApiMethod.all() : ApiMethod.withoutTls();
         get("/", this::index);
         PageFiles.assets().forEach((path, file) -> get(path, (exchange, visitor) -> file.get()));
         get("/live", (exchange, visitor) -> {
@@ -60,9 +62,9 @@ final class Routes {
         get("/status.json", json(pages::statusJson));
         get("/operations.json", json(pages::operationsJson));
         get("/events.json", json(pages::eventsJson));
-        get(ApiMethod.PREFIX + "openapi.json", (exchange, visitor) -> OpenApi.document());
-        ApiCalls api = new ApiCalls(pages::agent);
-        for (ApiMethod method : ApiMethod.all()) {
+        get(ApiMethod.PREFIX + "openapi.json", (exchange, visitor) -> OpenApi.document(methods));
+        ApiCalls api = new ApiCalls(pages::agent, access);
+        for (ApiMethod method : methods) {
             routes.put(
                     method.path(),
                     new Route(

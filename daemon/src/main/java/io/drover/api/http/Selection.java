@@ -6,6 +6,7 @@ import com.google.protobuf.ProtocolMessageEnum;
 import io.drover.api.json.ProtoJson;
 import io.drover.api.json.ProtoWords;
 import io.drover.model.text.NameOrder;
+import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
@@ -75,9 +76,9 @@ record Selection(String view, String filter, String sort, int page) {
             boolean isOfHost = view.equals("host");
             whole.getNodesList().stream()
                     .filter(node -> isOfHost && node.getName().equalsIgnoreCase(filter))
-                    .forEach(node -> shown.addNodes(node.toBuilder().clearVms()));
+                    .forEach(shown::addNodes);
             List<VmStatus> matching = whole.getVmsList().stream()
-                    .filter(isOfHost ? vm -> vm.getNode().equalsIgnoreCase(filter) : matcher(Selection::text))
+                    .filter(isOfHost ? vm -> VmHosts.of(vm).equalsIgnoreCase(filter) : matcher(Selection::text))
                     .sorted(order())
                     .toList();
             paged(matching, ROWS, tree).forEach(vm -> shown.addVms(brief(vm)));
@@ -109,7 +110,7 @@ record Selection(String view, String filter, String sort, int page) {
         Map<String, List<VmStatus>> byNode = new LinkedHashMap<>();
         ObjectNode hosted = tree.putObject("hosted");
         for (NodeStatus node : paged(matching, HOSTS, tree)) {
-            shown.addNodes(node.toBuilder().clearVms());
+            shown.addNodes(node.toBuilder().clearVms().clearRemainingVms());
             byNode.put(node.getName(), new ArrayList<>());
         }
         byNode.put("", new ArrayList<>());
@@ -161,14 +162,14 @@ record Selection(String view, String filter, String sort, int page) {
     }
 
     private static String text(VmStatus vm) {
-        return String.join(" ", vm.getName(), ProtoWords.of(vm.getState()), vm.getNode(), vm.getMessage());
+        return String.join(" ", vm.getName(), ProtoWords.of(vm.getState()), VmHosts.of(vm), vm.getMessage());
     }
 
     private Comparator<VmStatus> order() {
         Comparator<VmStatus> byName = Comparator.comparing(VmStatus::getName, NameOrder::compare);
         Comparator<VmStatus> column = switch (sort.replace("-", "")) {
             case "state" -> Comparator.comparing(VmStatus::getState);
-            case "node" -> Comparator.comparing(VmStatus::getNode);
+            case "node" -> Comparator.comparing(VmHosts::of, NameOrder::compare);
             case "memory" -> Comparator.comparingLong(VmStatus::getMemory);
             case "cpus" -> Comparator.comparingInt(VmStatus::getCpus);
             case "priority" -> Comparator.comparing(VmStatus::getPriority);

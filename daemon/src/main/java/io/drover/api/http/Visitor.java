@@ -10,6 +10,7 @@ import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.net.ssl.SSLPeerUnverifiedException;
@@ -20,15 +21,17 @@ import javax.net.ssl.SSLPeerUnverifiedException;
  * @param name the holder of the login or the certificate, or else the address
  * @param limit why it has no higher role, as a sentence
  * @param hasLogin whether it could log out
+ * @param isStillValid whether its login or certificate is valid when this is asked, also after the request
  */
-record Visitor(String name, AccessRole role, String limit, boolean hasLogin) {
+record Visitor(String name, AccessRole role, String limit, boolean hasLogin, BooleanSupplier isStillValid) {
     /** The hosts that a foreign site cannot claim for itself by pointing its own name at this machine. */
     private static final Pattern UNCLAIMABLE = Pattern.compile("(?i)(localhost|[0-9.]+|\\[[0-9a-f:.]+])(:[0-9]+)?");
 
     /** Identifies the sender on a port without TLS. That may be open to people who are not meant to act, so only this host may. */
     static Visitor ofOpenPort(HttpExchange exchange) {
         if (hasForeignOrigin(exchange, "http")) {
-            return new Visitor(addressOf(exchange), AccessRole.VIEWER, "the request comes from another site", false);
+            return new Visitor(
+                    addressOf(exchange), AccessRole.VIEWER, "the request comes from another site", false, () -> true);
         }
         boolean isProxied = Stream.of("Forwarded", "X-Forwarded-For", "X-Real-IP", "Via")
                 .anyMatch(exchange.getRequestHeaders()::containsKey);
@@ -39,7 +42,8 @@ record Visitor(String name, AccessRole role, String limit, boolean hasLogin) {
                 addressOf(exchange),
                 isLocal ? AccessRole.ADMINISTRATOR : AccessRole.VIEWER,
                 "without TLS, changes are taken only from the agent's own host, at localhost or an IP address",
-                false);
+                false,
+                () -> true);
     }
 
     /**
@@ -48,21 +52,28 @@ record Visitor(String name, AccessRole role, String limit, boolean hasLogin) {
      * @throws CertificateException if the certificate is no longer valid
      */
     static Optional<Visitor> ofClosedPort(HttpExchange exchange, PageAccess access) throws CertificateException {
-        Optional<Person> person = Entrance.secretOf(exchange).flatMap(access.logins()::find);
+        Optional<String> secret = Entrance.secretOf(exchange);
+        Optional<Person> person = secret.flatMap(access.logins()::find);
         if (person.isPresent()) {
-            return Optional.of(known(person.get().name(), person.get().role(), true));
+            return Optional.of(known(
+                    person.get().name(),
+                    person.get().role(),
+                    true,
+                    () -> secret.flatMap(access.logins()::find).isPresent()));
         }
         try {
-            CertificateSubject holder = access.keys().identify((X509Certificate)
-                    ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0]);
-            return Optional.of(known(holder.name(), holder.role(), false));
+            X509Certificate certificate =
+                    (X509Certificate) ((HttpsExchange) exchange).getSSLSession().getPeerCertificates()[0];
+            CertificateSubject holder = access.keys().identify(certificate);
+            return Optional.of(known(
+                    holder.name(), holder.role(), false, () -> access.keys().isStillValid(certificate)));
         } catch (SSLPeerUnverifiedException noCertificate) {
             return Optional.empty();
         }
     }
 
-    private static Visitor known(String name, AccessRole role, boolean hasLogin) {
-        return new Visitor(name, role, name + " has the role " + role, hasLogin);
+    private static Visitor known(String name, AccessRole role, boolean hasLogin, BooleanSupplier isStillValid) {
+        return new Visitor(name, role, name + " has the role " + role, hasLogin, isStillValid);
     }
 
     /**

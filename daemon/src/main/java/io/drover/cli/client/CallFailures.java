@@ -1,5 +1,6 @@
 package io.drover.cli.client;
 
+import io.drover.model.RefusalCode;
 import io.drover.platform.remote.LostCalls;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;
@@ -57,9 +58,12 @@ final class CallFailures {
                 problem(ProblemKind.PROBLEM_KIND_REFUSED, description, "");
             case UNIMPLEMENTED ->
                 problem(
-                        ProblemKind.PROBLEM_KIND_FAILED,
-                        "agent " + agent + " does not know this request",
-                        "its version differs from that of this command, the request needs TLS, or it is not an agent");
+                                ProblemKind.PROBLEM_KIND_FAILED,
+                                "agent " + agent + " does not know this request",
+                                "its version differs from that of this command, the request needs TLS, or it is not an agent")
+                        .toBuilder()
+                        .setCode(RefusalCode.UNKNOWN_CALL.label())
+                        .build();
             default ->
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,

@@ -1,11 +1,13 @@
 package io.drover.cli.output;
 
+import io.drover.model.text.NameOrder;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.Incident;
 import io.drover.proto.v1.Outage;
 import java.time.ZoneId;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 
 /** One incident as a story. */
@@ -29,7 +31,9 @@ public final class IncidentView {
                 .column("ON")
                 .numbers("FOR")
                 .column("BACK ON");
-        for (Outage outage : incident.getOutagesList()) {
+        for (Outage outage : incident.getOutagesList().stream()
+                .sorted(Comparator.comparing(Outage::getVm, NameOrder::compare))
+                .toList()) {
             outages.row(
                     outage.getVm(),
                     Quantities.date(outage.getSince(), zone),

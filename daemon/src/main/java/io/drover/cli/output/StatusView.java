@@ -8,6 +8,7 @@ import io.drover.model.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
@@ -126,7 +127,7 @@ public final class StatusView {
                     StateLabels.state(vm.getState()),
                     vm.hasMove()
                             ? vm.getMove().getSource() + " -> " + vm.getMove().getTarget()
-                            : vm.getNode(),
+                            : VmHosts.of(vm),
                     Quantities.bytes(vm.getMemory()),
                     vm.getCpus(),
                     StateLabels.of(vm.getPriority()),

@@ -3,6 +3,7 @@ package io.drover.cli.output;
 import static io.drover.model.VmSpec.SETTINGS;
 
 import io.drover.platform.messages.SettingFields;
+import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.MachineSpec;
 import io.drover.proto.v1.MigrationResult;
@@ -36,7 +37,7 @@ public final class VmDetails {
         details.line("desired", StateLabels.of(vm.getDesired()));
         details.line("care", StateLabels.care(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
         details.line("message", vm.getMessage());
-        details.line("node", vm.getNode().isEmpty() ? "none" : vm.getNode());
+        details.line("node", VmHosts.of(vm).isEmpty() ? "none" : VmHosts.of(vm));
         if (vm.hasFailover()) {
             Outlook outlook = vm.getFailover();
             details.line(

@@ -122,7 +122,7 @@ public final class Placement {
         }
         boolean preferred =
                 party.movers().stream().anyMatch(vm -> vm.preferredOwners().contains(host.id()));
-        String rank = candidates == 1 ? "the only host that fits" : "the best of " + candidates + " hosts that fit";
+        String rank = candidates == 1 ? "the only host that fits" : "chosen from " + candidates + " eligible hosts";
         return (preferred ? "a preferred owner, " : "") + rank + ", with " + ByteCount.text(host.memoryFree())
                 + " free";
     }

@@ -126,6 +126,8 @@ export const graphs = (subject, cpus, memory, events = []) =>
           </div>`
         : nothing,
       points.length || silentNodes.length ? nothing : html`<p class="muted">Nothing has been measured yet.</p>`,
-      silentNodes.length ? html`<p class="muted">Measurements stored on ${silentNodes.join(", ")} are unavailable: no answer.</p>` : nothing,
+      silentNodes.length
+        ? html`<p class="muted">Measurements stored on ${silentNodes.join(", ")} are unavailable: no answer.</p>`
+        : nothing,
     ]),
   );

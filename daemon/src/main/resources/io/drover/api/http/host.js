@@ -17,6 +17,7 @@ import {
   words,
 } from "./format.js";
 import { load } from "./live.js";
+import { evictionButtons } from "./eviction.js";
 import { graphs } from "./graph.js";
 import { hostButtons, roles, states } from "./hosts.js";
 import { reasons } from "./overview.js";
@@ -74,7 +75,7 @@ export function host(snapshot, place) {
   return html`
     <div class="title">
       <h2>${node.name}</h2> ${states(node).map((each) => badge(...each))}
-      <div class="buttons">${node.witness ? nothing : hostButtons(node, snapshot.matching)}</div>
+      <div class="buttons">${node.witness ? nothing : hostButtons(node, node.vms.length)} ${evictionButtons(node)}</div>
     </div>
     <div class="columns">
       <div class="side">

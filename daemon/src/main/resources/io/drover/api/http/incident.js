@@ -1,6 +1,6 @@
 // The list of failures, and one of them as a story: its first sign, the proof, each VM's outage, and the events.
 import { html, nothing } from "./lit-html.js";
-import { address, duration, plain, section, sentence, table, time, vmLink, whenLoaded } from "./format.js";
+import { address, byName, duration, plain, section, sentence, table, time, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 import { eventTable } from "./timeline.js";
 
@@ -13,7 +13,8 @@ const outageTable = (outages) =>
   table(
     "Outages",
     ["VM", "Stopped", "On", "For", "Back on"],
-    outages
+    [...outages]
+      .sort((one, other) => byName(one.vm, other.vm))
       .slice(0, OUTAGES_MAX)
       .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "not back", target]),
   );

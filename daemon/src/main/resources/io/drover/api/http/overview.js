@@ -89,9 +89,9 @@ function line(cause, snapshot) {
     </li>`;
 }
 
-function verdict({ status, nodes, problems, guarded, unguarded, causes }) {
+function verdict({ status, nodes, problems, guarded, unguarded, off, causes }) {
   if (status.health === "NoCoordinator") return ["bad", "Nothing is being decided: the cluster has no coordinator."];
-  const care = `${counted(guarded, "VM")} protected${unguarded ? `, ${unguarded.toLocaleString("en")} not` : ""}`;
+  const care = `${counted(guarded, "VM")} protected${unguarded ? `, ${unguarded.toLocaleString("en")} not` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}`;
   if (problems) return [causes[0].isCritical ? "bad" : "warn", `${counted(problems, "problem")} to look at. ${care}.`];
   if (unguarded && !guarded)
     return ["warn", `Nothing is wrong, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not protected.`];

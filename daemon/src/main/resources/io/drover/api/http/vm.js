@@ -24,7 +24,7 @@ function failoverTime({ total, known, unknownWaits }) {
 function about(vm, failover) {
   const move = vm.lastMigration;
   return facts({
-    Host: vm.node && hostLink(vm.node),
+    Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
     Since: vm.since && time(vm.since),
     Care: [words(vm.care ?? "Protected"), vm.obstacle].filter(Boolean).join(": "),
     "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : badge("no", "warn")),

@@ -11,7 +11,7 @@ const chosen = choice((vm) => vm.name);
 const COLUMNS = {
   name: ["VM", (vm) => html`<span class="named">${actions.may("operator") ? chosen.box(vm) : nothing}${vmLink(vm.name)}</span>`],
   state: ["State", (vm) => badge(stateOf(vm))],
-  node: ["Host", (vm) => hostLink(vm.node)],
+  node: ["Host", (vm) => hostLink(vm.node || vm.registeredNode)],
   memory: ["Memory", (vm) => size(vm.memory)],
   cpus: ["Processors", (vm) => vm.cpus],
   priority: ["Priority", (vm) => words(vm.priority)],

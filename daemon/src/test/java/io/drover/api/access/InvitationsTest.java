@@ -74,7 +74,7 @@ class InvitationsTest {
     }
 
     private JoinResponse.Builder redeem(JoinRequest request) {
-        return invitations.redeem(request, keys);
+        return invitations.redeem(request);
     }
 
     private void ensembleOf(int size) {
@@ -95,6 +95,25 @@ class InvitationsTest {
         assertRefused(JoinRequest.getDefaultInstance());
         now = now.plus(Duration.ofMinutes(61));
         assertRefused(late);
+    }
+
+    @Test
+    void restrictedTokenEndsWithTheCredentialsOfItsAuthor() {
+        JoinRequest other = invite("hv2", "");
+        String token = invitations
+                .create(
+                        new NodeId("hv3"),
+                        CreateJoinTokenRequest.getDefaultInstance(),
+                        keys,
+                        keys.identity().certificate())
+                .getToken();
+
+        invitations.restrict(token, () -> false);
+
+        assertRefused(other.toBuilder()
+                .setSecret(JoinToken.parse(token).orElseThrow().secret())
+                .build());
+        assertThat(redeem(other).getNode()).isEqualTo("hv2");
     }
 
     private void assertRefused(JoinRequest request) {

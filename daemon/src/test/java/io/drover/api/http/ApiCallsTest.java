@@ -7,7 +7,10 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.api.ProblemTrailer;
 import io.drover.model.ErrorKind;
 import io.drover.model.RequestError;
+import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
 import io.drover.proto.v1.OperationRecord;
@@ -63,6 +66,7 @@ class ApiCallsTest {
         String name = InProcessServerBuilder.generateName();
         agent = InProcessServerBuilder.forName(name)
                 .addService(new Service())
+                .addService(new Tokens())
                 .build()
                 .start();
         channel = InProcessChannelBuilder.forName(name).build();
@@ -187,6 +191,30 @@ class ApiCallsTest {
     }
 
     @Test
+    void aPortWithoutTlsOffersNoJoinToken() throws Exception {
+        assertThat(post("CreateJoinToken", "{}").statusCode()).isEqualTo(404);
+    }
+
+    @Test
+    void aJoinTokenEndsWithTheLoginThatAskedForIt(@TempDir Path folder) throws Exception {
+        TestPki pki = new TestPki(folder);
+        server.close();
+        ClosedPage page = new ClosedPage(pki, Optional.empty(), pages);
+        server = page.server;
+        origin = "https://localhost:" + server.port();
+        client = HttpClient.newBuilder()
+                .sslContext(pki.keys("kiosk", AccessRole.VIEWER).context(AccessRole.AGENT))
+                .build();
+        String login = page.logins.byLink(page.link(AccessRole.ADMINISTRATOR, "anna", "administrator"), "localhost");
+
+        post("CreateJoinToken", "{}", "Cookie", "__Host-drover=" + login);
+
+        assertThat(page.tokens.get("token").getAsBoolean()).isTrue();
+        page.logins.end(login);
+        assertThat(page.tokens.get("token").getAsBoolean()).isFalse();
+    }
+
+    @Test
     void aStreamComesAsEventsAndSaysThatItIsComplete() throws Exception {
         assertThat(post("WatchOperation", "{\"id\": \"op1\"}").body())
                 .containsSubsequence("event: message\ndata: {\"operation\":{", "\"id\":\"op1\"", "event: end\n");
@@ -220,6 +248,14 @@ class ApiCallsTest {
 
     private static JsonNode json(HttpResponse<String> answer) throws IOException {
         return new ObjectMapper().readTree(answer.body());
+    }
+
+    private static final class Tokens extends AccessServiceGrpc.AccessServiceImplBase {
+        @Override
+        public void createJoinToken(CreateJoinTokenRequest request, StreamObserver<CreateJoinTokenResponse> out) {
+            out.onNext(CreateJoinTokenResponse.newBuilder().setToken("token").build());
+            out.onCompleted();
+        }
     }
 
     private final class Service extends ClusterServiceGrpc.ClusterServiceImplBase {

@@ -16,8 +16,11 @@ import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BooleanSupplier;
 
 /** The page of a closed cluster's node, with a clock that the test sets. */
 final class ClosedPage implements AutoCloseable {
@@ -27,6 +30,7 @@ final class ClosedPage implements AutoCloseable {
     final Logins logins;
     final PageServer server;
     final List<Reason> events = new CopyOnWriteArrayList<>();
+    final Map<String, BooleanSupplier> tokens = new ConcurrentHashMap<>();
     volatile Duration elapsed = Duration.ZERO;
 
     ClosedPage(TestPki pki, Optional<PageCertificate> own, Pages pages) throws IOException {
@@ -45,7 +49,7 @@ final class ClosedPage implements AutoCloseable {
         keys.refresh(Instant.now());
         server = PageServer.start(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
-                Optional.of(new PageAccess(certificates.keys(), keys.context(), logins)),
+                Optional.of(new PageAccess(certificates.keys(), keys.context(), logins, tokens::put)),
                 pages,
                 () -> elapsed.toNanos());
     }

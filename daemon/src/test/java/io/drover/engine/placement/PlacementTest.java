@@ -104,10 +104,10 @@ class PlacementTest {
         List<Host> hosts = hosts("a 64 20; b 64 40");
 
         assertThat(Placement.choose(vm(4, "", "", ""), hosts, Set.of(), Optional.empty()))
-                .isEqualTo(new Choice.Chosen(new NodeId("b"), "the best of 2 hosts that fit, with 40 GiB free"));
+                .isEqualTo(new Choice.Chosen(new NodeId("b"), "chosen from 2 eligible hosts, with 40 GiB free"));
         assertThat(Placement.choose(vm(4, "", "a", ""), hosts, Set.of(), Optional.empty()))
                 .isEqualTo(new Choice.Chosen(
-                        new NodeId("a"), "a preferred owner, the best of 2 hosts that fit, with 20 GiB free"));
+                        new NodeId("a"), "a preferred owner, chosen from 2 eligible hosts, with 20 GiB free"));
         assertThat(Placement.choose(vm(4, "", "", ""), hosts, Set.of(), Optional.of(new NodeId("a"))))
                 .isEqualTo(new Choice.Chosen(new NodeId("a"), "as requested"));
     }

@@ -20,7 +20,7 @@ class FaultMessagesTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "node hv2 is isolated: is out of contact | drover node confirm-dead hv2",
+                "node hv2 is isolated: is out of contact | drover node confirm-dead hv2 --reason TEXT",
                 "node hv2 is down: it failed, and runs no VMs | it rejoins by itself",
                 "VM SQL Server is failed: it does not start | drover vm explain \"SQL Server\"",
                 "there is no coordinator: this is what is stored | drover quorum force"

@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Care;
@@ -35,7 +36,7 @@ public final class CareRaises {
         return vm.phase().node().filter(own -> !own.equals(host.id())).isPresent()
                 && NodeStates.closed(host, view).isEmpty()
                 && spec.mayRunOn(host.id())
-                && Discoveries.lack(host.report().orElseThrow(), spec).isEmpty()
+                && HostSuitability.lack(host.report().orElseThrow(), spec).isEmpty()
                 && host.abilities().doubtAsTarget(spec).isEmpty();
     }
 

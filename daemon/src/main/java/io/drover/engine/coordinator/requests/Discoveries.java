@@ -2,14 +2,13 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.requests.Discovery.Copy;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Care;
 import io.drover.model.ErrorKind;
 import io.drover.model.FoundVm;
 import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.Obstacle;
 import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.ScratchNames;
@@ -20,7 +19,6 @@ import io.drover.model.VmSpec;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -120,7 +118,8 @@ public final class Discoveries {
                         .withCpus(vm.cpus() == 0 ? spec.cpus() : vm.cpus()))
                 .orElse(vm);
         VmSpec spec = found.completing(VmSpec.of(id, sized.memory() == 0 ? Long.MAX_VALUE : sized.memory()));
-        Optional<String> obstacle = spec.traits().pin().map(Tie::text).or(() -> noOtherHost(view, spec, found.node()));
+        Optional<String> obstacle =
+                spec.traits().pin().map(Tie::text).or(() -> HostSuitability.noOtherHost(view, spec, found.node()));
         Care best = spec.traits().bestCare().atMost(obstacle.isPresent() ? Care.MOVED : Care.PROTECTED);
         return new Copy(
                 new FoundVm(found.node(), sized, found.definedAs()),
@@ -128,28 +127,5 @@ public final class Discoveries {
                 known.isPresent(),
                 Optional.of(best),
                 obstacle.orElse(""));
-    }
-
-    /** Returns why none of the other hosts could start a VM. Hosts that are away, or yet to come, may be able to. */
-    private static Optional<String> noOtherHost(ClusterView view, VmSpec vm, NodeId own) {
-        List<String> lacks = new ArrayList<>();
-        for (NodeView node : view.nodes().values()) {
-            if (!node.id().equals(own) && !node.record().witness()) {
-                Optional<String> lack = node.report().flatMap(report -> lack(report, vm));
-                if (lack.isEmpty()) {
-                    return Optional.empty();
-                }
-                lacks.add(node.id() + " " + lack.get());
-            }
-        }
-        return lacks.stream().findFirst().map(first -> "no other host could start it: " + first);
-    }
-
-    static Optional<String> lack(NodeReport host, VmSpec vm) {
-        return vm.networks().stream()
-                .filter(network -> !host.resources().networks().contains(network))
-                .map(network -> "has no virtual switch '" + network + "'")
-                .findFirst()
-                .or(() -> host.abilities().host().lack(vm.atRest()).map(Obstacle::why));
     }
 }

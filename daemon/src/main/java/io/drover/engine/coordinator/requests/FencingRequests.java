@@ -87,10 +87,10 @@ final class FencingRequests {
         }
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' is not confirmed dead";
+        // A node that is down keeps the VMs that are unprotected or saved, or that wait for it or for their storage.
         boolean isNews = !record.isConfirmedOff()
                 && (record.powerCycle().isPresent()
-                        || view.vms().on(record.id()).stream()
-                                .anyMatch(vm -> vm.spec().isUnleased() || vm.isParked()));
+                        || !view.vms().on(record.id()).isEmpty());
         Optional<Verdict> refusal = settled(record, what)
                 .filter(unused -> !isNews)
                 .or(() -> confirmRefusal(view, request, found.get(), what));

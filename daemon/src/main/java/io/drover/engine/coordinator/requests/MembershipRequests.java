@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.NodeRecord;
@@ -19,6 +20,7 @@ import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.model.VoterSet;
 import io.drover.model.text.Summaries;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 
@@ -46,8 +48,18 @@ final class MembershipRequests {
                         id,
                         "is removed from the cluster" + Verdicts.because(request.context()))
                 .by(request.context().actor());
+        List<Reason> reasons = new ArrayList<>(List.of(reason));
+        new RemainingVms(view)
+                .on(found.get())
+                .forEach((vm, note) -> reasons.add(Reason.of(
+                                Severity.INFO,
+                                EventKind.VM,
+                                vm,
+                                "is still registered on the removed node " + id + ": " + note)
+                        .on(id)
+                        .by(request.context().actor())));
         return new Verdict.Accepted(
-                new Proposal(Optional.empty(), List.of(new Proposal.Put.ForgetNode(id)), List.of(reason)),
+                new Proposal(Optional.empty(), List.of(new Proposal.Put.ForgetNode(id)), reasons),
                 Optional.empty(),
                 Plan.EMPTY);
     }
@@ -64,10 +76,7 @@ final class MembershipRequests {
         List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
             return Optional.of(Verdicts.refused(
-                    what,
-                    "it still owns " + owned.size() + " VMs: " + owned.subList(0, Math.min(5, owned.size())),
-                    "drover vm list",
-                    "drover arm, if automatic action is off"));
+                    what, "it still owns VMs: " + Summaries.names(owned), howToRelease(view, node.record())));
         }
         if (view.voters().members().contains(id)) {
             return Optional.of(Verdicts.refused(what, "it is a voter", "drover quorum remove-voter " + id));
@@ -79,6 +88,19 @@ final class MembershipRequests {
                 .findFirst()
                 .map(operation -> Verdicts.refused(
                         what, "operation " + operation + " is about it", "drover op cancel " + operation));
+    }
+
+    private static String[] howToRelease(ClusterView view, NodeRecord node) {
+        List<String> steps = new ArrayList<>();
+        if (!node.isConfirmedOff()) {
+            steps.add("make sure that the host is off and stays off, then: drover node confirm-dead " + node.id()
+                    + " --reason TEXT");
+        }
+        if (!view.settings().failover().isArmed(view.now())) {
+            steps.add("a disarmed cluster releases no VMs, so arm it: drover arm");
+        }
+        steps.add("repeat this once the VMs are released, which takes a few seconds");
+        return steps.toArray(String[]::new);
     }
 
     /** Only the node's record keeps these guests from being added and started on another host. */

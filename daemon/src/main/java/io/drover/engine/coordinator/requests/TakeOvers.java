@@ -2,6 +2,7 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.Care;
 import io.drover.model.ErrorKind;
@@ -65,7 +66,7 @@ public final class TakeOvers {
                 .map(computer -> Optional.ofNullable(found.computers().get(computer.toUpperCase(Locale.ROOT)))
                         .flatMap(view::node)
                         .flatMap(NodeView::report)
-                        .map(report -> Discoveries.lack(report, vm))
+                        .map(report -> HostSuitability.lack(report, vm))
                         .orElse(Optional.of("has no agent that answers"))
                         .map(lack -> computer + " " + lack))
                 .toList();

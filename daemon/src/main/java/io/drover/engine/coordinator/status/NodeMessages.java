@@ -27,7 +27,7 @@ public final class NodeMessages {
             case ISOLATED -> parts.add(NodeStates.isolated(node, view));
             case JOINING ->
                 parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
-            case DOWN -> parts.add(down(node.record()));
+            case DOWN -> parts.add(down(node.record(), view));
             case QUARANTINED ->
                 parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
                         + node.record()
@@ -61,11 +61,18 @@ public final class NodeMessages {
         return String.join("; ", parts);
     }
 
-    private static String down(NodeRecord node) {
+    private static String down(NodeRecord node, ClusterView view) {
         if (node.incarnation() == 0) {
             return "it has never joined";
         }
-        return node.fencing() == FencingState.LEFT ? "it was shut down" : "it failed, and runs no VMs";
+        if (node.fencing() == FencingState.LEFT) {
+            return "it was shut down";
+        }
+        boolean hasUnprotected = !node.unmanaged().vms().isEmpty()
+                || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isUnleased());
+        return hasUnprotected && !node.isConfirmedOff()
+                ? "it failed, and the state of its unprotected VMs is unknown"
+                : "it failed, and runs no VMs";
     }
 
     /** Describes an operation's progress. */

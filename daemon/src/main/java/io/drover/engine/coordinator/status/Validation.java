@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.StartWishes;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
@@ -193,8 +194,19 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
 
     private static Optional<Outlook> obstacleOfVm(ClusterView view, VmRecord vm) {
         return FailoverRules.optOut(vm.spec())
+                .map(obstacle -> whyNotProtectable(view, vm).orElse(obstacle))
                 .map(obstacle -> Outlook.not(Finding.OPTED_OUT, obstacle))
                 .or(() -> FailoverRules.setback(view, vm).map(Outlook::forbidden));
+    }
+
+    /** Raising the protection level does not help while the other hosts lack something, such as a TPM's key. */
+    private static Optional<Obstacle> whyNotProtectable(ClusterView view, VmRecord vm) {
+        return vm.phase()
+                .node()
+                .filter(unused ->
+                        !vm.spec().isProtected() && vm.spec().traits().pin().isEmpty())
+                .flatMap(owner -> HostSuitability.noOtherHost(view, vm.spec(), owner))
+                .map(why -> Obstacles.notProtectable(vm.spec(), why));
     }
 
     /** The loss may let that partner start first, in a place that leaves none for the VM. */

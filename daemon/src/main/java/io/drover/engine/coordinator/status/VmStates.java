@@ -250,7 +250,7 @@ public final class VmStates {
     private static String withoutLease(NodeId owner) {
         return owner
                 + " is down, and it is not protected, so it may still run there; if the host is gone for good: drover node confirm-dead "
-                + owner;
+                + owner + " --reason TEXT";
     }
 
     private static Why outOfContact(NodeView owner, ClusterView view) {

@@ -65,7 +65,8 @@ public final class HostHealth {
 
     /** Describes a signal, such as "probe disk is critical: ...". */
     public static String text(ProbeStatus signal) {
-        return "probe " + signal.name() + " is " + Words.of(signal.level()) + ": " + signal.evidence();
+        String verdict = signal.level() == HealthLevel.WARNING ? "reports a warning" : "is " + Words.of(signal.level());
+        return "probe " + signal.name() + " " + verdict + ": " + signal.evidence();
     }
 
     /** Returns why a host that has a critical signal is only avoided. */

@@ -123,7 +123,7 @@ class FencingRequestsTest {
         assertThat(cluster.refused(Requests.removeNode("hv4")).why()).isEqualTo("it is not down");
         cluster.host("hv4").powerOff();
         cluster.until(() -> fencing(cluster, "hv4") == FencingState.FENCED, TIMEOUT);
-        assertThat(cluster.refused(Requests.removeNode("hv4")).why()).isEqualTo("it still owns 1 VMs: [vm1]");
+        assertThat(cluster.refused(Requests.removeNode("hv4")).why()).isEqualTo("it still owns VMs: vm1");
         cluster.ticks(3);
         // Of four voters the dead one has been dropped by then, or is about to be.
         cluster.until(

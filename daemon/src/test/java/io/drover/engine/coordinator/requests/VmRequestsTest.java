@@ -38,7 +38,7 @@ class VmRequestsTest {
         assertThat(cluster.host("hv3").guest("vm3")).contains(GuestState.RUNNING);
         assertThat(cluster.told())
                 .contains(
-                        "vm3 is added and given to hv3 (the best of 3 hosts that fit, with 64 GiB free): maintenance");
+                        "vm3 is added and given to hv3 (chosen from 3 eligible hosts, with 64 GiB free): maintenance");
     }
 
     @Test
@@ -181,7 +181,7 @@ class VmRequestsTest {
         assertThat(cluster.end(move).message()).isEqualTo("1 of 1 moved");
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv3");
         assertThat(cluster.told())
-                .contains("vm1 moves live from hv1 to hv3 (the best of 2 hosts that fit, with 64 GiB free)");
+                .contains("vm1 moves live from hv1 to hv3 (chosen from 2 eligible hosts, with 64 GiB free)");
     }
 
     @Test

@@ -46,7 +46,7 @@ class PowerTest {
         assertThat(cluster.host("hv2").guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.told())
                 .contains(
-                        "vm1 is started as requested on hv2 (the best of 2 hosts that fit, with 64 GiB free): maintenance");
+                        "vm1 is started as requested on hv2 (chosen from 2 eligible hosts, with 64 GiB free): maintenance");
     }
 
     @Test

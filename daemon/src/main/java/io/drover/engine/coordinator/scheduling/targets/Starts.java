@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.GiveUps;
+import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
@@ -16,6 +17,7 @@ import io.drover.model.DesiredState;
 import io.drover.model.EventKind;
 import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
+import io.drover.model.NodeRecord;
 import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.OperationKind;
@@ -212,7 +214,8 @@ public final class Starts {
                             && Destinations.lastResort(round, vm, home).isEmpty()
                     ? new Answer.Waits(
                             Cause.HOST_OUT_OF_SERVICE,
-                            "waiting for its host, because it is not protected: " + nowhere.text())
+                            "waiting for its host, because it is not protected: " + nowhere.text()
+                                    + adviceWithoutHost(round, vm, home.get()))
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
         Optional<NodeId> intended = round.memoryKept(vm.id())
@@ -355,5 +358,18 @@ public final class Starts {
     private static boolean wasAssignedNow(Round round, VmId vm) {
         VmRecord before = round.view().vms().get(vm);
         return before == null || !(before.phase() instanceof Phase.Assigned);
+    }
+
+    /** Says how to end the wait for a host that may never return; empty for any other host. */
+    private static String adviceWithoutHost(Round round, VmRecord vm, NodeId host) {
+        if (!round.node(host).map(NodeRecord::isConfirmedOff).orElse(true)) {
+            return "";
+        }
+        boolean isBound = vm.spec().traits().pin().isPresent()
+                || HostSuitability.noOtherHost(round.view(), vm.spec(), host).isPresent();
+        return (isBound
+                        ? "; if it is lost with its host: drover vm remove "
+                        : "; to run it elsewhere: drover vm start ")
+                + vm.id().argument();
     }
 }

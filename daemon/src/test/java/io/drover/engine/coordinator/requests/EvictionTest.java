@@ -1,0 +1,83 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.NodeMessages;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.engine.coordinator.view.RemainingVms;
+import io.drover.model.Care;
+import io.drover.model.FeatureLevel;
+import io.drover.model.GuestState;
+import io.drover.model.NodeId;
+import io.drover.model.NodeState;
+import io.drover.model.Reason;
+import io.drover.model.Tie;
+import io.drover.model.VmSpec;
+import io.drover.model.VmTraits;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/** The removal of a dead host, by the advice that the cluster gives. */
+class EvictionTest {
+    private static final NodeId DEAD = new NodeId("hv3");
+    private static final VmSpec UNPROTECTED =
+            Specs.of("app", 4).withCare(Care.MOVED).withUnleased(true);
+
+    private final ClusterModel cluster = ClusterModel.of(3);
+
+    EvictionTest() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
+    }
+
+    private void loseHost() {
+        cluster.ticks(2).host("hv3").powerOff();
+        cluster.ticks(30);
+    }
+
+    private Verdict evict() {
+        cluster.ask(Requests.removeVoter("hv3", false));
+        cluster.until(() -> !cluster.voters().members().contains(DEAD), Duration.ofMinutes(2));
+        return cluster.ask(Requests.removeNode("hv3"));
+    }
+
+    @Test
+    void theAdviceLeadsToTheRemovalAndToARunningVm() {
+        cluster.running(UNPROTECTED, "hv3");
+        loseHost();
+
+        assertThat(NodeMessages.of(cluster.view().nodes().get(DEAD), NodeState.DOWN, cluster.view()))
+                .doesNotContain("runs no VMs");
+        assertThat(String.join("; ", cluster.refused(Requests.removeNode("hv3")).remedies()))
+                .contains("drover node confirm-dead hv3 --reason")
+                .doesNotContain("drover arm");
+        cluster.ask(Requests.confirmDead("hv3", false));
+        evict();
+
+        assertThat(cluster.ticks(2).nodes()).doesNotContainKey(DEAD);
+        assertThat(VmStates.of(cluster.vm("app"), cluster.view()).message()).endsWith("drover vm start app");
+        cluster.end(cluster.begin(Requests.start("app")));
+        assertThat(cluster.nodeOf("app")).isIn("hv1", "hv2");
+    }
+
+    @Test
+    void theRemovalNamesTheVmsThatAreOff() {
+        cluster.running(UNPROTECTED.withTraits(new VmTraits("HV3", 0, List.of(Tie.LOCAL_FILES), List.of(), 0)), "hv3")
+                .running("web", "hv3", 4);
+        cluster.host("hv3").guest("template", GuestState.OFF, 0);
+        cluster.end(cluster.begin(Requests.stop("app")));
+        assertThat(RemainingVms.hostOf(cluster.vm("app"), cluster.view())).contains(DEAD);
+        loseHost();
+
+        assertThat(((Verdict.Accepted) evict()).proposal().reasons())
+                .extracting(Reason::text)
+                .satisfiesExactly(
+                        node -> assertThat(node).startsWith("is removed"),
+                        app -> assertThat(app).contains("own disks", "drover vm remove app"),
+                        template -> assertThat(template).contains("not in the cluster"));
+        assertThat(RemainingVms.hostOf(cluster.vm("app"), cluster.view())).isEmpty();
+    }
+}
