@@ -79,6 +79,7 @@ test("a dead host with an unprotected VM is replaced once its power-off is confi
   assert.ok(await button("Replace").isDisabled());
   await field(`${dead} is powered off and stays off`).check();
   await inspect("replace");
+  assert.ok(await page.getByRole("region", { name: "Remaining VMs" }).evaluate((list) => list.clientHeight >= list.scrollHeight));
   await button("Replace").click();
   token = await field("Join token").inputValue();
   await inspect("replaced");
