@@ -75,6 +75,7 @@ class MissingSchemaTest {
             entry("Win32_NTLogEvent", Set.of("probe HARDWARE", "probe DISKS", "probe SETTINGS")),
             entry("Win32_OperatingSystem", Set.of("boot time", "VERSION", "probe HARDWARE", "probe DISKS")),
             entry("Win32_OperatingSystem.LastBootUpTime", Set.of("boot time")),
+            entry("Win32_OperatingSystem.LocalDateTime", Set.of("probe HARDWARE", "probe DISKS")),
             entry("Win32_OperatingSystem.Version", Set.of("VERSION")),
             entry("Win32_Processor", Set.of("PROCESSOR")),
             entry("Win32_Volume", Set.of("free space")),

@@ -55,6 +55,7 @@ public final class OptionalFeatures {
             entry("Win32_NTLogEvent", "detecting VM crashes and hardware errors"),
             entry("Win32_OperatingSystem", "reading the host's version, clock and boot time"),
             entry("Win32_OperatingSystem.LastBootUpTime", "restarting VMs that shut down with their host"),
+            entry("Win32_OperatingSystem.LocalDateTime", "the age of replicas and of hardware events"),
             entry("Win32_OperatingSystem.Version", "checking configuration versions"),
             entry("Win32_PerfRawData_Counters_HyperVVirtualStorageDevice", "detecting hung guests"),
             entry("Win32_Processor", "checking the processor manufacturer"),
