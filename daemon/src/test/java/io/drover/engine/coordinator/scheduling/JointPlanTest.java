@@ -12,8 +12,10 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.DesiredState;
 import io.drover.model.FailbackMode;
 import io.drover.model.GuestState;
+import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.OperationState;
+import io.drover.model.OtherCopy;
 import io.drover.model.PlacementPolicy;
 import io.drover.model.Priority;
 import io.drover.model.Purpose;
@@ -155,6 +157,17 @@ class JointPlanTest extends AffinityRulesFixture {
 
         cluster.host("hv3").powerOn();
         assertThat(nodesOf(cluster.ticks(15).quiet(), "low1", "low2")).containsExactly("hv3");
+    }
+
+    @Test
+    void aVmThatCouldNotStartAgainBesideItsCopyIsNotPreempted() {
+        ClusterModel cluster = with(full(), PREEMPTING);
+        cluster.host("hv3").powerOff();
+        OtherCopy copy = new OtherCopy(new NodeId("hv3"), OtherCopy.State.CONFLICTING, cluster.now());
+        cluster.put(cluster.vm("low1").withOtherCopies(List.of(copy)));
+
+        assertThat(cluster.ticks(15).quiet().operations().values())
+                .noneMatch(operation -> operation.vm().equals(Optional.of(new VmId("low1"))));
     }
 
     @Test

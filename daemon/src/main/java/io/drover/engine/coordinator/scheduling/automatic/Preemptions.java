@@ -201,7 +201,7 @@ final class Preemptions {
         return round.vms().placedOn(node).stream()
                 .filter(vm -> vm.spec().priority().compareTo(demand.first().priority()) > 0)
                 .filter(vm -> !needed.contains(vm.id()) && !spared.contains(vm.id()))
-                .filter(vm -> vm.spec().isProtected() && AutoMoves.isUndisturbed(round, vm))
+                .filter(vm -> vm.spec().isProtected() && !vm.isBlockedByCopy() && AutoMoves.isUndisturbed(round, vm))
                 .map(VmRecord::spec)
                 .toList();
     }
