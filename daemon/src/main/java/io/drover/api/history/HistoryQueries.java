@@ -11,6 +11,7 @@ import io.drover.model.RequestError;
 import io.drover.model.RequestException;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.text.ZoneText;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetAvailabilityRequest;
 import io.drover.proto.v1.GetAvailabilityResponse;
@@ -25,7 +26,6 @@ import io.drover.proto.v1.LoadPoint;
 import io.drover.proto.v1.VmAvailability;
 import io.drover.proto.v1.Watch;
 import io.grpc.Channel;
-import java.time.DateTimeException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -220,8 +220,8 @@ public final class HistoryQueries {
 
     private static ZoneId zone(String name) {
         try {
-            return name.isEmpty() ? ZoneOffset.UTC : ZoneId.of(name);
-        } catch (DateTimeException e) {
+            return name.isEmpty() ? ZoneOffset.UTC : ZoneText.parse(name);
+        } catch (IllegalArgumentException e) {
             throw mistake("'" + name + "' is no time zone");
         }
     }
