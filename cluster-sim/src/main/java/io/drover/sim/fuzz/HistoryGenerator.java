@@ -219,11 +219,18 @@ final class HistoryGenerator {
                 rates,
                 guestFaults,
                 moments.stream()
-                        .filter(moment -> moment.at().compareTo(repairAt) < 0)
+                        .filter(moment -> moment.at().compareTo(repairAt) < 0 && !runsCopyOfRemovedVm(moment, moments))
                         .toList(),
                 Optional.of(repairAt),
                 repairAt.plus(Scenario.RECOVERY),
                 Expectations.NONE);
+    }
+
+    /** Adding such a VM again may rightly adopt the copy, but a simulated copy has no guest that the checks could follow. */
+    private static boolean runsCopyOfRemovedVm(Scenario.Moment moment, List<Scenario.Moment> all) {
+        return moment.acts().stream()
+                .anyMatch(act -> act instanceof Act.RunCopy run
+                        && all.stream().anyMatch(other -> other.acts().contains(new Act.Remove(run.vm()))));
     }
 
     private static Scenario.Moment withStorage(Scenario.Moment moment) {
