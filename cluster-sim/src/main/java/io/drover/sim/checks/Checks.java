@@ -10,6 +10,7 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.FileRule;
 import io.drover.sim.world.Truth;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -91,6 +92,32 @@ public final class Checks implements Truth, Ensemble.Observer {
     /** Also checks that the status is true. */
     public void watch(Status status) {
         invariants.add(new HealthyIsTrue(cluster, status, judgements));
+    }
+
+    /** What {@code drover availability} says. All times are virtual, in nanoseconds. */
+    public interface Availability {
+        /** Lets the agents update their histories. */
+        void update(long now);
+
+        /** Returns the report so far, or empty if no coordinator has recorded anything. */
+        Optional<Report> report();
+
+        /** The availability of all VMs. */
+        interface Report {
+            /** Returns how much of a period is reported as uptime. */
+            Duration uptime(VmId vm, long from, long to);
+        }
+    }
+
+    /** Also checks the availability report, in {@link #conclude}. */
+    public void compare(Availability availability) {
+        invariants.add(new UptimeIsTrue(cluster, availability, judgements));
+    }
+
+    /** Runs the checks that need the whole history so far, and returns all violations. */
+    public List<Violation> conclude() {
+        invariants.forEach(Invariant::conclude);
+        return violations();
     }
 
     private void report(String invariant, String text) {

@@ -47,7 +47,7 @@ final class HealthyIsTrue extends Invariant {
         }
         lookedAt = now;
         List<VmId> idle = cluster.world().ensemble().truth(RecordKind.VMS).stream()
-                .filter(vm -> vm.desired() == DesiredState.RUNNING && !works(vm.id()))
+                .filter(vm -> vm.desired() == DesiredState.RUNNING && !cluster.isWorking(vm.id()))
                 .map(VmRecord::id)
                 .toList();
         idleSince.keySet().retainAll(idle);
@@ -72,12 +72,6 @@ final class HealthyIsTrue extends Invariant {
 
     private static boolean bearsOn(Fault fault, VmId vm) {
         return fault.subject().equals(vm.value()) || fault.vms().contains(vm) || OF_ALL.contains(fault.kind());
-    }
-
-    private boolean works(VmId vm) {
-        return cluster.ledger().account(vm).hosts().stream()
-                .anyMatch(host -> !cluster.machine(host).hypervisor().hasHung(vm)
-                        && cluster.machine(host).hypervisor().hasWorkingDisks(vm));
     }
 
     private Optional<List<Fault>> problems(long now) {

@@ -54,4 +54,7 @@ abstract class Invariant {
 
     /** Called periodically while the simulation is active. */
     void look(long now) {}
+
+    /** Called at the end of a history. */
+    void conclude() {}
 }

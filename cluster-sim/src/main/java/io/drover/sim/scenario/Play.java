@@ -63,6 +63,7 @@ public final class Play {
         this.kernel = cluster.world().kernel();
         this.checks = Checks.of(cluster);
         checks.watch((view, since) -> Diagnosis.of(view, Validation.NONE, since).problems());
+        checks.compare(new SimAvailability(cluster));
         this.stage = new Stage(cluster);
         this.recovery = new RecoveryCheck(scenario, cluster, checks, stage, () -> storedAt);
         cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::changed));
@@ -77,18 +78,20 @@ public final class Play {
         List<Violation> broken = playTimeline();
         // The result shows the end of the timeline, unless what follows has gone wrong.
         Result result = result(broken);
-        List<Violation> later = broken.isEmpty() ? loseOneHost() : List.of();
+        List<Violation> later = broken.isEmpty() ? finish() : List.of();
         return later.isEmpty() ? result : result(later);
     }
 
     /** Plays the scenario, once, and returns the promises that were broken. */
     public List<Violation> run() {
         List<Violation> broken = playTimeline();
-        return broken.isEmpty() ? loseOneHost() : broken;
+        return broken.isEmpty() ? finish() : broken;
     }
 
-    private List<Violation> loseOneHost() {
-        return scenario.repairAt().isPresent() ? LastLoss.play(cluster, checks, scenario.seed()) : List.of();
+    private List<Violation> finish() {
+        List<Violation> broken =
+                scenario.repairAt().isPresent() ? LastLoss.play(cluster, checks, scenario.seed()) : List.of();
+        return broken.isEmpty() ? checks.conclude() : broken;
     }
 
     private List<Violation> playTimeline() {

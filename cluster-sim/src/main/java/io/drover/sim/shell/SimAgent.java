@@ -25,6 +25,7 @@ import io.drover.sim.world.JournalLog;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;
 import io.drover.sim.world.VirtualLoop;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,8 @@ public final class SimAgent {
     private final AgentUpdates updates;
     private final boolean hasShares;
     private boolean isOpen;
+    private long lastViewAt;
+    private Optional<ClusterView> lastView = Optional.empty();
 
     SimAgent(SimCluster cluster, Machine machine) {
         this.machine = machine;
@@ -83,6 +86,12 @@ public final class SimAgent {
                             @Override
                             public void skipped(ClusterView view) {
                                 cluster.skipped(view);
+                            }
+
+                            @Override
+                            public void decided(ClusterView view, Duration took) {
+                                lastView = Optional.of(view);
+                                lastViewAt = cluster.world().kernel().now();
                             }
                         }),
                 lease,
@@ -158,6 +167,16 @@ public final class SimAgent {
 
     public Node node() {
         return node;
+    }
+
+    /** Returns the view of its last round as coordinator. Unlike making a new view, this cannot affect the run. */
+    public Optional<ClusterView> lastView() {
+        return lastView;
+    }
+
+    /** Returns the virtual time of {@link #lastView}, in nanoseconds. */
+    public long lastViewAt() {
+        return lastViewAt;
     }
 
     /** Returns the connection to the coordination service. */

@@ -12,6 +12,7 @@ import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.Phase;
 import io.drover.model.Reason;
+import io.drover.model.VmId;
 import io.drover.model.VmRecord;
 import io.drover.node.Folder;
 import io.drover.sim.kernel.Kernel;
@@ -209,6 +210,13 @@ public final class SimCluster {
     /** Returns the ground truth about the VMs. */
     public Ledger ledger() {
         return ledger;
+    }
+
+    /** Returns whether a VM really runs somewhere, does not hang, and can use its disks. */
+    public boolean isWorking(VmId vm) {
+        return ledger.account(vm).hosts().stream()
+                .map(host -> machine(host).hypervisor())
+                .anyMatch(host -> !host.hasHung(vm) && host.hasWorkingDisks(vm));
     }
 
     /** Returns the initial plan. */

@@ -1,0 +1,78 @@
+package io.drover.sim.checks;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.sim.kernel.Journal;
+import io.drover.sim.shell.SimCluster;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/** The availability report counts at most five seconds of any outage as uptime. */
+final class UptimeIsTrue extends Invariant {
+    private static final Duration TOLERANCE = Duration.ofSeconds(5);
+    private static final long LOOK_EVERY = 950_000_000L;
+
+    private final Checks.Availability availability;
+    private final Map<VmId, Long> downSince = new TreeMap<>();
+    private final List<TrueOutage> outages = new ArrayList<>();
+    private long lookedAt;
+
+    private record TrueOutage(VmId vm, long from, long to) {}
+
+    UptimeIsTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
+        super("uptime is true", cluster, judgements);
+        this.availability = availability;
+    }
+
+    @Override
+    void executes(VmId vm, NodeId host, boolean isExecuting, String why, boolean isUnforeseen) {
+        long now = cluster.world().kernel().now();
+        if (isExecuting) {
+            end(vm, now);
+        } else if (cluster.ledger().account(vm).hosts().isEmpty()) {
+            downSince.putIfAbsent(vm, now);
+        }
+    }
+
+    /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
+    @Override
+    void look(long now) {
+        if (now - lookedAt < LOOK_EVERY) {
+            return;
+        }
+        for (VmId vm : cluster.ledger().accounts().keySet()) {
+            if (cluster.isWorking(vm)) {
+                end(vm, lookedAt);
+            } else {
+                downSince.putIfAbsent(vm, now);
+            }
+        }
+        lookedAt = now;
+        availability.update(now);
+    }
+
+    private void end(VmId vm, long at) {
+        Long since = downSince.remove(vm);
+        if (since != null && at - since > TOLERANCE.toNanos()) {
+            outages.add(new TrueOutage(vm, since, at));
+        }
+    }
+
+    @Override
+    void conclude() {
+        List.copyOf(downSince.keySet()).forEach(vm -> end(vm, lookedAt));
+        availability.report().ifPresent(report -> outages.forEach(outage -> compare(outage, report)));
+    }
+
+    private void compare(TrueOutage outage, Checks.Availability.Report report) {
+        judges();
+        Duration up = report.uptime(outage.vm, outage.from, outage.to);
+        if (up.compareTo(TOLERANCE) > 0) {
+            broken(outage.vm + " was down from " + Journal.seconds(outage.from) + " to " + Journal.seconds(outage.to)
+                    + ", and the availability report counts " + up.toMillis() + " ms of that as uptime");
+        }
+    }
+}

@@ -1,0 +1,142 @@
+package io.drover.sim.scenario;
+
+import com.google.protobuf.Timestamp;
+import io.drover.api.history.GuestLog;
+import io.drover.api.history.Uptimes;
+import io.drover.api.history.Watcher;
+import io.drover.coordination.RecordKind;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.GuestPoll;
+import io.drover.model.NodeId;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.GetGuestLogResponse;
+import io.drover.proto.v1.GuestRuns;
+import io.drover.proto.v1.Watch;
+import io.drover.sim.checks.Checks;
+import io.drover.sim.shell.SimAgent;
+import io.drover.sim.shell.SimCluster;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * Runs the daemon's availability history on what simulated agents know. It only reads, so it does not change a run.
+ * Watches are recorded in true time, so that they can be compared with the ground truth, and none is ever lost.
+ */
+final class SimAvailability implements Checks.Availability {
+    /** Updates are further apart only if the simulator has skipped idle time. */
+    private static final Duration SKIP = Duration.ofSeconds(2);
+
+    private final SimCluster cluster;
+    private final Map<NodeId, Recorder> recorders = new HashMap<>();
+    private final Map<WatchId, Watch> watches = new LinkedHashMap<>();
+    private Instant now = Instant.EPOCH;
+
+    private record WatchId(NodeId coordinator, Timestamp since) {}
+
+    SimAvailability(SimCluster cluster) {
+        this.cluster = cluster;
+    }
+
+    @Override
+    public void update(long nanos) {
+        Instant before = now;
+        now = instant(nanos);
+        for (SimAgent agent : cluster.agents()) {
+            if (agent.machine().agent().isResponsive()) {
+                Recorder recorder = recorders.compute(
+                        agent.machine().id(),
+                        (host, old) -> old != null && old.agent.equals(agent)
+                                ? old
+                                : new Recorder(agent, old == null ? GuestRuns.getDefaultInstance() : old.log.runs()));
+                recorder.add(agent.node().recentPolls(), before);
+                agent.lastView().ifPresent(recorder::look);
+            }
+        }
+    }
+
+    @Override
+    public Optional<Report> report() {
+        if (watches.isEmpty()) {
+            return Optional.empty();
+        }
+        Set<String> current = cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                .map(vm -> vm.id().value())
+                .collect(Collectors.toSet());
+        Uptimes uptimes = new Uptimes(watches.values(), current, Instant.EPOCH, now, ZoneOffset.UTC);
+        return Optional.of((vm, from, to) -> Times.fromProto(
+                uptimes.between(vm.value(), instant(from), instant(to)).getUp()));
+    }
+
+    private static Instant instant(long nanos) {
+        return Instant.EPOCH.plusNanos(nanos);
+    }
+
+    /** The histories of one agent process. */
+    private final class Recorder {
+        private final SimAgent agent;
+        private final GuestLog log;
+        private final Watcher watcher = new Watcher();
+        private Instant lastPoll = Instant.MIN;
+        private Instant lastView = Instant.MIN;
+
+        Recorder(SimAgent agent, GuestRuns stored) {
+            this.agent = agent;
+            this.log = new GuestLog(stored, agent.node().bootId());
+        }
+
+        private Instant trueTime(Instant shown) {
+            return now.minusNanos(agent.machine()
+                    .clock()
+                    .real(Duration.between(shown, agent.machine().clock().instant())
+                            .toNanos()));
+        }
+
+        void add(List<GuestPoll> polls, Instant lastUpdate) {
+            for (GuestPoll poll : polls) {
+                if (poll.at().isAfter(lastPoll)) {
+                    lastPoll = poll.at();
+                    log.add(
+                            new GuestPoll(trueTime(poll.at()), poll.guests(), poll.owned()),
+                            agent.machine().bootedAt().map(this::trueTime));
+                }
+            }
+            // The skipped polls would have had the same result.
+            if (!polls.isEmpty()
+                    && now.isAfter(lastUpdate.plus(SKIP))
+                    && trueTime(lastPoll).isAfter(lastUpdate.minus(SKIP))
+                    && agent.machine()
+                            .hypervisor()
+                            .guests()
+                            .containsAll(polls.get(polls.size() - 1).guests().values())) {
+                log.extendTo(now);
+            }
+        }
+
+        void look(ClusterView view) {
+            if (view.now().equals(lastView)) {
+                return;
+            }
+            lastView = view.now();
+            watcher.look(view, instant(agent.lastViewAt()))
+                    .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
+            for (NodeId host : watcher.dueLogs()) {
+                Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));
+            }
+        }
+
+        private GetGuestLogResponse answer() {
+            return GetGuestLogResponse.newBuilder()
+                    .addAllRuns(log.runs().getRunsList())
+                    .setNow(Times.toProto(now))
+                    .build();
+        }
+    }
+}
