@@ -187,7 +187,7 @@ run_part() { # PART
             ;;
         defects) run_classes DefectsTest ;;
         mistakes) run_classes 'PlantedMistakes*Test' ;;
-        crashes) run_classes TakeoverCrashesTest ;;
+        crashes) run_classes FailoverCrashesTest ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
         login) build && deploy/check-page --login ;;

@@ -220,7 +220,7 @@ class ArchitectureTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"engine", "cli", "runtime", "platform"})
+    @ValueSource(strings = {"model", "engine", "cli", "runtime", "platform"})
     void subpackagesHaveNoCycles(String parent) {
         slices().matching(inDrover(parent) + ".(*)..").should().beFreeOfCycles().check(PRODUCTION);
     }

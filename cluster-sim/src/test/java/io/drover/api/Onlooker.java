@@ -1,15 +1,15 @@
 package io.drover.api;
 
 import io.drover.api.notify.Notification;
+import io.drover.api.notify.NotifiedFaults;
 import io.drover.api.notify.Notifier;
-import io.drover.api.notify.ToldFaults;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
 import io.drover.metrics.DroverMetrics;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
+import io.drover.model.problem.Fault;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
@@ -54,7 +54,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                 Optional.empty(),
                 new Webhook(Optional.empty(), Optional.empty(), Optional.empty(), true));
         notifier = new Notifier(
-                target, Duration.ZERO, this::notified, new ToldFaults(sender, folder.resolve("notified")), sender);
+                target, Duration.ZERO, this::notified, new NotifiedFaults(sender, folder.resolve("notified")), sender);
         metrics.statusFrom(() -> status);
         metrics.electionWon(1);
     }
@@ -64,8 +64,8 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     public Map<String, List<String>> apply(String scenario) {
         play = new Play(ScenarioReader.read(scenario, Path.of("history.yaml")), Defects.NONE, 0);
         play.cluster().onEvent(this::record);
-        for (int look = 1; look <= LOOKS; look++) {
-            play.cluster().world().kernel().plan(LOOK_EVERY.toNanos() * look, this::look);
+        for (int poll = 1; poll <= LOOKS; poll++) {
+            play.cluster().world().kernel().plan(LOOK_EVERY.toNanos() * poll, this::poll);
         }
         play.run().forEach(broken -> note("violations", broken.invariant()));
         play.cluster()
@@ -81,16 +81,16 @@ public final class Onlooker implements Function<String, Map<String, List<String>
     }
 
     private void record(NodeId origin, Reason reason) {
-        events.add(EventCodec.toProto(new io.drover.model.Event(now(), origin, events.size(), reason)));
+        events.add(EventCodec.toProto(new io.drover.model.event.Event(now(), origin, events.size(), reason)));
         note("decisions", now(), origin, reason.kind(), reason.severity(), reason.subject(), reason.operation());
     }
 
-    private void look() {
+    private void poll() {
         play.cluster()
                 .coordinator()
                 .flatMap(agent -> agent.node().seat().view())
                 .ifPresent(view -> {
-                    states.look(view);
+                    states.poll(view);
                     status = StatusResponses.of(view, states::since).build();
                     FaultMessages.problems(status).forEach(fault -> {
                         note("problems", now(), fault.key(), fault.cause(), fault.remedy(), fault.nodes(), fault.vms());
@@ -100,7 +100,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                             .lines()
                             .filter(line -> line.matches("drover_(problem|node|vm|operation).*"))
                             .forEach(line -> note("metrics", line));
-                    notifier.look();
+                    notifier.poll();
                 });
     }
 

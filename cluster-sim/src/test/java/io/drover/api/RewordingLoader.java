@@ -1,6 +1,6 @@
 package io.drover.api;
 
-import io.drover.model.OlderSentences;
+import io.drover.model.problem.LegacyMessages;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -42,7 +42,7 @@ final class RewordingLoader extends ClassLoader {
     @Override
     protected Class<?> findClass(String name) throws ClassNotFoundException {
         boolean isKept = name.startsWith("io.drover.sim.")
-                || name.startsWith(OlderSentences.class.getName())
+                || name.startsWith(LegacyMessages.class.getName())
                 || name.startsWith(Onlooker.class.getName());
         try (InputStream in = getResourceAsStream(name.replace('.', '/') + ".class")) {
             if (in == null) {

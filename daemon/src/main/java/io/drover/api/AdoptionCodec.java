@@ -20,7 +20,7 @@ public final class AdoptionCodec {
     /**
      * Reads a request that may leave the VM's description to its host.
      *
-     * @throws io.drover.model.RequestException if what it does say is invalid
+     * @throws io.drover.model.problem.RequestException if what it does say is invalid
      */
     public static AskedVm fromProto(AddVmRequest message) {
         io.drover.proto.v1.VmSpec spec = message.getSpec();

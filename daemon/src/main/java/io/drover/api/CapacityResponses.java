@@ -1,11 +1,11 @@
 package io.drover.api;
 
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.FailureImpact;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.HostLoss;
 import io.drover.proto.v1.PlaceLoss;
@@ -17,7 +17,7 @@ public final class CapacityResponses {
     private CapacityResponses() {}
 
     public static GetCapacityResponse of(ClusterView view) {
-        List<FailureImpact> worst = SpareRoom.worstLosses(view);
+        List<FailureImpact> worst = SpareCapacity.worstLosses(view);
         int byRoom = (int)
                 worst.stream().takeWhile(loss -> loss.homeless().isEmpty()).count();
         int byQuorum = Math.max(0, QuorumView.of(view).spare());
@@ -27,7 +27,7 @@ public final class CapacityResponses {
                 .setToleratedByQuorum(byQuorum)
                 .setSpareHosts(view.settings().placement().spareHosts());
         worst.forEach(loss -> answer.addWorst(toProto(loss)));
-        SpareRoom.lossesOfPlaces(view)
+        SpareCapacity.lossesOfPlaces(view)
                 .forEach((place, loss) -> answer.addPlaces(PlaceLoss.newBuilder()
                         .setPlace(place)
                         .setLoss(toProto(loss))

@@ -5,9 +5,9 @@ import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.FoundVm;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.report.FoundVm;
 import io.drover.proto.v1.ExplainVmResponse;
 import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigResponse;
@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.RequestException}; calls that only
+ * The API's view of the agent. Thread-safe. Stages fail with {@link io.drover.model.problem.RequestException}; calls that only
  * the coordinator can answer fail with {@code NO_COORDINATOR} on other nodes.
  */
 public interface ClusterAccess {

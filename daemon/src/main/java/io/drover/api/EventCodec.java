@@ -1,15 +1,15 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
-import io.drover.model.Event;
-import io.drover.model.Grounds;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Topic;
+import io.drover.model.event.Event;
+import io.drover.model.event.Grounds;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.event.Topic;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.messages.Times;
 
 /** Turns events into messages. */
@@ -38,7 +38,7 @@ public final class EventCodec {
         }
         Severity severity = Enums.SEVERITY.find(event.getSeverity()).orElse(Severity.INFO);
         return Labelled.find(Topic.class, event.getTopic())
-                .map(topic -> OlderSentences.event(severity, topic, event.getSubject(), event.getText()))
+                .map(topic -> LegacyMessages.event(severity, topic, event.getSubject(), event.getText()))
                 .map(reason -> withKind(event.toBuilder(), reason).build())
                 .orElse(event);
     }

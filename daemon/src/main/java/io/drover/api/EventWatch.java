@@ -2,7 +2,7 @@ package io.drover.api;
 
 import io.drover.api.events.EventFollower;
 import io.drover.api.events.EventJournal;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.WatchEventsRequest;

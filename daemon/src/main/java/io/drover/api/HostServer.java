@@ -1,9 +1,9 @@
 package io.drover.api;
 
-import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
 import io.drover.model.VmId;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.LeaveRequest;
 import io.drover.proto.v1.LeaveResponse;

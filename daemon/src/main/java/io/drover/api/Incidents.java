@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.model.EventKind;
 import io.drover.model.TimeOrder;
-import io.drover.model.Topic;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Topic;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;

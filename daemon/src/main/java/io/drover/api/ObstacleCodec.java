@@ -1,8 +1,8 @@
 package io.drover.api;
 
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
 import io.drover.model.VmId;
+import io.drover.model.problem.Obstacle;
 
 /** Writes obstacles into responses. Pure. */
 final class ObstacleCodec {

@@ -3,8 +3,8 @@ package io.drover.api;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.status.StepObstacles;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Obstacle;
-import io.drover.model.Operation;
+import io.drover.model.operation.Operation;
+import io.drover.model.problem.Obstacle;
 import io.drover.proto.v1.OperationRecord;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
@@ -120,10 +120,10 @@ final class PacedStream<T> {
         isWatched = true;
         long before = taken;
         CompletableFuture.delayedExecutor(timeout.toNanos(), TimeUnit.NANOSECONDS)
-                .execute(() -> look(before));
+                .execute(() -> poll(before));
     }
 
-    private void look(long before) {
+    private void poll(long before) {
         synchronized (this) {
             isWatched = false;
             if (taken != before || out.isReady()) {

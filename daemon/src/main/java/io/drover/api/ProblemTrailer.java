@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;

@@ -1,7 +1,7 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.status.ReplicationAssessment;
-import io.drover.model.Replication;
+import io.drover.model.vm.Replication;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationStatus;
 

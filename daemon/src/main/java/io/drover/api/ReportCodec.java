@@ -7,27 +7,27 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.model.AbilityReport;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestWait;
-import io.drover.model.HealthReport;
-import io.drover.model.HostAbilities;
-import io.drover.model.LeaseReport;
-import io.drover.model.LeaseState;
-import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
-import io.drover.model.PollReport;
-import io.drover.model.ProbeStatus;
-import io.drover.model.RenewalSeen;
-import io.drover.model.ResourceReport;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.node.RenewalSeen;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.model.report.AbilityReport;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.GuestWait;
+import io.drover.model.report.HealthReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LeaseReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.PollReport;
+import io.drover.model.report.ResourceReport;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
+import io.drover.model.vm.Vitals;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Cancellation;
 import io.drover.proto.v1.ReportRequest;
@@ -151,7 +151,7 @@ public final class ReportCodec {
     }
 
     private static void add(ProbeStatus probe, ReportRequest.Builder message) {
-        String evidence = probe.isChecked() ? probe.evidence() : OlderSentences.UNCHECKED;
+        String evidence = probe.isChecked() ? probe.evidence() : LegacyMessages.UNCHECKED;
         message.addProbes(toProto(probe).toBuilder().setEvidence(evidence))
                 .putProbesChecked(probe.name(), probe.isChecked());
     }
@@ -184,7 +184,7 @@ public final class ReportCodec {
                 .setMessage(guest.message())
                 .setListed(guest.isListed())
                 .setExpected(guest.isExpected())
-                .setWaitsFor(isForDependencies ? OlderSentences.DEPENDENCIES : guest.waitsFor())
+                .setWaitsFor(isForDependencies ? LegacyMessages.DEPENDENCIES : guest.waitsFor())
                 .setWaitsForDependencies(isForDependencies)
                 .setWarmingUp(guest.isWarmingUp())
                 .setHypervisorId(guest.identifier())
@@ -290,7 +290,7 @@ public final class ReportCodec {
                 message.hasMove() ? Optional.of(VmCodec.fromProto(message.getMove())) : Optional.empty();
         boolean isForDependencies = message.hasWaitsForDependencies()
                 ? message.getWaitsForDependencies()
-                : OlderSentences.isDependencies(message.getWaitsFor());
+                : LegacyMessages.isDependencies(message.getWaitsFor());
         return new GuestReport(
                 new VmId(message.getVm()),
                 Enums.GUEST_STATE.fromProto(message.getState()),
@@ -307,7 +307,7 @@ public final class ReportCodec {
 
     private static ProbeStatus fromProto(io.drover.proto.v1.ProbeStatus message, ReportRequest report) {
         boolean isChecked =
-                report.getProbesCheckedOrDefault(message.getName(), OlderSentences.isChecked(message.getEvidence()));
+                report.getProbesCheckedOrDefault(message.getName(), LegacyMessages.isChecked(message.getEvidence()));
         ProbeStatus.Finding unlessLasting = isChecked ? ProbeStatus.Finding.TRANSIENT : ProbeStatus.Finding.UNCHECKED;
         return new ProbeStatus(
                 message.getName(),

@@ -1,7 +1,7 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.model.NodeReport;
+import io.drover.model.report.NodeReport;
 import io.drover.node.port.ReportLine;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;

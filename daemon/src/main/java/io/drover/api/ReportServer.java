@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.model.ErrorKind;
-import io.drover.model.NodeReport;
-import io.drover.model.RequestError;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.report.NodeReport;
 import io.drover.proto.v1.ReportRequest;
 import io.drover.proto.v1.ReportResponse;
 import io.drover.proto.v1.ReportServiceGrpc;

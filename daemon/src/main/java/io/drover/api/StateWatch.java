@@ -8,13 +8,13 @@ import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.EventKind;
-import io.drover.model.HealthLevel;
-import io.drover.model.NodeState;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;
@@ -40,7 +40,7 @@ public final class StateWatch {
     }
 
     /** Compares a view with the previous one. */
-    public void look(ClusterView view) {
+    public void poll(ClusterView view) {
         Optional<Instant> now = isInheriting && view.epoch() > 1 ? Optional.empty() : Optional.of(view.now());
         isInheriting &= NodeStates.isSettling(view);
         for (NodeView node : view.nodes().values()) {

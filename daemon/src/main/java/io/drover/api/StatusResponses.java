@@ -22,20 +22,20 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.UpdatedHost;
-import io.drover.model.GuestReport;
-import io.drover.model.LeaseState;
-import io.drover.model.LiveNode;
-import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.NodeState;
-import io.drover.model.Operation;
-import io.drover.model.OperationState;
-import io.drover.model.Phase;
-import io.drover.model.StorageMove;
-import io.drover.model.Tie;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CandidateNode;
@@ -291,7 +291,7 @@ public final class StatusResponses {
                 .setCpus(vm.spec().cpus())
                 .setPriority(Enums.PRIORITY.toProto(vm.spec().priority()))
                 .setCare(Enums.CARE.toProto(vm.spec().degree()))
-                .setObstacle(vm.spec().traits().pin().map(Tie::text).orElse(""))
+                .setObstacle(vm.spec().traits().pin().map(MobilityLimit::text).orElse(""))
                 .setRestarts(vm.failures().size())
                 .setSpec(VmCodec.toProto(vm.spec()))
                 .setDrainedFrom(vm.drainedFrom().map(NodeId::value).orElse(""));

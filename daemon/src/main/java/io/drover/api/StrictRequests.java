@@ -2,8 +2,8 @@ package io.drover.api;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
 import com.google.protobuf.Message;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;

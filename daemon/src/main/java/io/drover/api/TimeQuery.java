@@ -1,8 +1,8 @@
 package io.drover.api;
 
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.model.text.CalendarText;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.TimeText;

@@ -2,7 +2,7 @@ package io.drover.api;
 
 import io.drover.engine.coordinator.requests.Adoption;
 import io.drover.engine.coordinator.requests.AskedVm;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import java.util.concurrent.CompletionStage;
@@ -26,8 +26,9 @@ final class VmAdoption {
                 .lookFor(asked.name())
                 .thenCompose(found -> cluster.featureLevel().thenCompose(level -> {
                     Adoption.Outcome outcome = Adoption.of(asked, found, level);
-                    return outcome instanceof Adoption.TakeOver role
-                            ? new RoleTakeOver(cluster, discovery, role, found).run(request.getContext(), this::submit)
+                    return outcome instanceof Adoption.AdoptRole role
+                            ? new RoleAdoptionRunner(cluster, discovery, role, found)
+                                    .run(request.getContext(), this::submit)
                             : submit(outcome);
                 }));
     }

@@ -1,9 +1,9 @@
 package io.drover.api;
 
 import io.drover.api.ClusterAccess.Submitted;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.MigrateVmRequest;

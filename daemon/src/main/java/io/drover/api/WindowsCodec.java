@@ -2,9 +2,9 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.model.OperationId;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsMembership;
-import io.drover.model.WindowsOrder;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.proto.v1.WindowsClusterPart;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.drover.api;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.NodeReport;
+import io.drover.model.report.NodeReport;
 import io.drover.proto.v1.GetStatusResponse;
 import java.util.Map;
 import java.util.TreeMap;

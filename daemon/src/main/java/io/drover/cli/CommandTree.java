@@ -1,5 +1,38 @@
 package io.drover.cli;
 
+import io.drover.cli.cluster.ArmCommand;
+import io.drover.cli.cluster.BackupCommand;
+import io.drover.cli.cluster.CertsCommand;
+import io.drover.cli.cluster.ClusterCommand;
+import io.drover.cli.cluster.ConfigCommand;
+import io.drover.cli.cluster.DisarmCommand;
+import io.drover.cli.cluster.OpCommand;
+import io.drover.cli.cluster.PageCommand;
+import io.drover.cli.cluster.QuorumCommand;
+import io.drover.cli.cluster.RestoreCommand;
+import io.drover.cli.cluster.UpgradeCommand;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.host.HostCommand;
+import io.drover.cli.maintenance.MaintenanceCommand;
+import io.drover.cli.node.NodeCommand;
+import io.drover.cli.placement.BalanceCommand;
+import io.drover.cli.placement.CapacityCommand;
+import io.drover.cli.placement.RackCommand;
+import io.drover.cli.placement.RulesCommand;
+import io.drover.cli.service.AgentCommand;
+import io.drover.cli.service.GuardCommand;
+import io.drover.cli.service.LocalCommand;
+import io.drover.cli.service.ServiceCommand;
+import io.drover.cli.service.WitnessCommand;
+import io.drover.cli.service.ZooKeeperCommand;
+import io.drover.cli.status.AvailabilityCommand;
+import io.drover.cli.status.EventsCommand;
+import io.drover.cli.status.IncidentCommand;
+import io.drover.cli.status.NotifyCommand;
+import io.drover.cli.status.StatusCommand;
+import io.drover.cli.status.SupportBundleCommand;
+import io.drover.cli.status.ValidateCommand;
+import io.drover.cli.vm.VmCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -13,7 +46,7 @@ final class CommandTree {
     private CommandTree() {}
 
     /** Builds a parser for the command named by the first argument, or for all commands if it names none. */
-    static CommandLine of(Drover program, String... args) {
+    static CommandLine of(RootCommand program, String... args) {
         Map<String, Supplier<Object>> commands = commands();
         String first = args.length == 0 ? "" : args[0];
         if (!commands.containsKey(first) || first.equals("completion")) {
@@ -51,7 +84,7 @@ final class CommandTree {
     }
 
     /** Builds a parser for all commands. */
-    static CommandLine whole(Drover program) {
+    static CommandLine whole(RootCommand program) {
         CommandLine root = new CommandLine(program);
         commands().forEach((name, command) -> root.addSubcommand(name, complete(command.get())));
         return root;

@@ -1,5 +1,7 @@
 package io.drover.cli;
 
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.RootCommand;
 import io.drover.cli.shell.ExitCode;
 import java.io.PrintStream;
 import java.util.Map;
@@ -36,9 +38,9 @@ final class CompletionCommand extends BaseCommand {
     private Shell shell = Shell.bash;
 
     @Override
-    ExitCode run() {
+    protected ExitCode run() {
         PrintStream out = program().surroundings().out();
-        CommandLine whole = CommandTree.whole(new Drover(program().surroundings()));
+        CommandLine whole = CommandTree.whole(new RootCommand(program().surroundings()));
         switch (shell) {
             case bash, zsh -> out.println(AutoComplete.bash("drover", whole));
             case powershell -> out.println(powershell(whole));

@@ -1,100 +1,28 @@
 package io.drover.cli;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.cli.client.AgentList;
-import io.drover.cli.client.ClusterClient;
-import io.drover.cli.output.Format;
-import io.drover.cli.output.Printer;
+import io.drover.cli.command.RootCommand;
 import io.drover.cli.shell.CommandException;
-import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.ProcessText;
 import io.drover.cli.shell.Sizes;
 import io.drover.cli.shell.Surroundings;
 import io.drover.model.text.SizeText;
-import io.drover.model.text.TimeText;
 import java.io.PrintWriter;
 import java.nio.charset.Charset;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Optional;
-import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
-import picocli.CommandLine.Command;
 import picocli.CommandLine.Help.Ansi;
-import picocli.CommandLine.IVersionProvider;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
-import picocli.CommandLine.ScopeType;
 
-/** The CLI entry point. Holds the global options and the state that all commands share. */
-@Command(
-        name = "drover",
-        description = "Keeps the virtual machines of a cluster of hosts running.",
-        mixinStandardHelpOptions = true,
-        versionProvider = Drover.Version.class,
-        scope = ScopeType.INHERIT,
-        sortOptions = false,
-        usageHelpAutoWidth = false)
+/** The CLI entry point. Parses the command line, runs the command, and reports its errors. */
 public final class Drover {
-    private static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(30);
+    private final RootCommand program;
 
-    private final Surroundings surroundings;
-    private @Nullable ArrayNode list;
-
-    @Option(
-            names = "--agents",
-            scope = ScopeType.INHERIT,
-            paramLabel = "HOST:PORT,...",
-            description = "Agents to ask, in this order. Default: $DROVER_AGENTS, or the file named by"
-                    + " $DROVER_CLIENT_CONFIG, or .drover/client.yaml in the home folder, or the cluster of"
-                    + " 'drover local up', or this host. A closed cluster also needs the file named by"
-                    + " $DROVER_CREDENTIALS, or by 'credentials' in the client file.")
-    private @Nullable String agents;
-
-    @Option(
-            names = {"-o", "--output"},
-            scope = ScopeType.INHERIT,
-            paramLabel = "FORMAT",
-            converter = Format.Converter.class,
-            description = "Output format: table, json or yaml. Default: table.")
-    private Format format = Format.TABLE;
-
-    @Option(
-            names = {"-y", "--yes"},
-            scope = ScopeType.INHERIT,
-            description = "Do not ask before changing something.")
-    private boolean yes;
-
-    @Option(
-            names = "--reason",
-            scope = ScopeType.INHERIT,
-            paramLabel = "TEXT",
-            description = "Reason for the change; recorded in the events with your name.")
-    private String reason = "";
-
-    @Option(
-            names = "--timeout",
-            scope = ScopeType.INHERIT,
-            paramLabel = "DURATION",
-            converter = Durations.class,
-            description = "How long a change waits for a coordinator, and a watch for an agent. Default: 30s.")
-    private Duration timeout = DEFAULT_TIMEOUT;
-
-    @Option(
-            names = "--no-color",
-            scope = ScopeType.INHERIT,
-            description = "No colours and no live display; the environment variable NO_COLOR does the same.")
-    private boolean noColour;
-
-    public Drover(Surroundings surroundings) {
-        this.surroundings = surroundings;
+    private Drover(RootCommand program) {
+        this.program = program;
     }
 
     /** Runs a command and exits with its code. */
@@ -104,16 +32,17 @@ public final class Drover {
 
     /** Runs a command in the given environment and returns its exit code. */
     public static int run(Surroundings surroundings, String... args) {
-        Drover program = new Drover(surroundings);
+        RootCommand program = new RootCommand(surroundings);
+        Drover drover = new Drover(program);
         CommandLine commandLine = CommandTree.of(program, args);
         Charset charset = Charset.defaultCharset();
         commandLine.setOut(new PrintWriter(surroundings.out(), true, charset));
         commandLine.setErr(new PrintWriter(surroundings.err(), true, charset));
         commandLine.setColorScheme(CommandLine.Help.defaultColorScheme(program.colours() ? Ansi.ON : Ansi.OFF));
 
-        commandLine.setExecutionStrategy(program::execute);
-        commandLine.setParameterExceptionHandler(program::misused);
-        commandLine.setExecutionExceptionHandler(program::failed);
+        commandLine.setExecutionStrategy(drover::execute);
+        commandLine.setParameterExceptionHandler(drover::misused);
+        commandLine.setExecutionExceptionHandler(drover::failed);
         return commandLine.execute(withLiteralReason(args));
     }
 
@@ -133,99 +62,9 @@ public final class Drover {
             part.matchedOptions().stream()
                     .filter(option -> Arrays.stream(option.converters()).anyMatch(Sizes.class::isInstance))
                     .flatMap(option -> option.stringValues().stream())
-                    .forEach(size -> SizeText.warning(size, SizeText.Gb.BINARY).ifPresent(this::warn));
+                    .forEach(size -> SizeText.warning(size, SizeText.Gb.BINARY).ifPresent(program::warn));
         }
         return new CommandLine.RunLast().execute(parsed);
-    }
-
-    Surroundings surroundings() {
-        return surroundings;
-    }
-
-    /** Returns a printer for standard output. */
-    Printer printer() {
-        return new Printer(surroundings.out(), format, colours(), list);
-    }
-
-    /** Runs work that prints several answers. Programs get them as one list, also if the work fails half-way. */
-    ExitCode printingOneList(Supplier<ExitCode> work) {
-        ArrayNode answers = JsonNodeFactory.instance.arrayNode();
-        list = answers;
-        try {
-            return work.get();
-        } finally {
-            list = null;
-            printer().print(() -> answers, List::of);
-        }
-    }
-
-    /** Returns a client for the agents named by the options, the environment or a file. */
-    ClusterClient client() {
-        Quiet.libraries(surroundings);
-        return client(AgentList.find(Optional.ofNullable(agents), surroundings));
-    }
-
-    ClusterClient client(AgentList list) {
-        return new ClusterClient(list, timeout, this::note);
-    }
-
-    /** Prints a message for the operator to standard error. */
-    void note(String text) {
-        surroundings.err().println(Printer.harmless(TimeText.localize(text, surroundings.zone()), colours()));
-        surroundings.err().flush();
-    }
-
-    /** Rewrites the times in the cluster's messages for the operator. */
-    List<String> inLocalTime(List<String> lines) {
-        return lines.stream()
-                .map(line -> TimeText.localize(line, surroundings.zone()))
-                .toList();
-    }
-
-    void warn(String text) {
-        note("drover: warning: " + text);
-    }
-
-    /** The operator's reason; empty if none was given. */
-    String reason() {
-        return reason;
-    }
-
-    /** Whether to ask before a change. */
-    boolean asks() {
-        return surroundings.interactive() && !yes;
-    }
-
-    /** Whether the change can be confirmed, by {@code --yes} or at the terminal. */
-    boolean isAnsweredFor() {
-        return yes || surroundings.interactive();
-    }
-
-    /** Whether colours and live redrawing are allowed. */
-    boolean colours() {
-        return surroundings.ansi()
-                && !noColour
-                && surroundings.variable("NO_COLOR").isEmpty();
-    }
-
-    static Services services() {
-        return ServiceLoader.load(Services.class)
-                .findFirst()
-                .orElseThrow(() -> CommandException.of(
-                        ExitCode.FAILED,
-                        "this installation has no services",
-                        "no implementation of " + Services.class.getName() + " is on the class path",
-                        "reinstall Drover"));
-    }
-
-    static HostServices hostServices() {
-        return ServiceLoader.load(HostServices.class)
-                .findFirst()
-                .orElseThrow(() -> CommandException.of(
-                        ExitCode.FAILED,
-                        "this installation cannot reach Hyper-V hosts",
-                        "no implementation of " + HostServices.class.getName() + " is on the class path",
-                        "reinstall Drover"));
     }
 
     private int misused(ParameterException e, String[] args) {
@@ -236,7 +75,7 @@ public final class Drover {
         boolean isGroup = !(at.getCommandSpec().userObject() instanceof Callable);
         boolean isMistyped = e instanceof CommandLine.UnmatchedArgumentException;
         if (isGroup && !isMistyped) {
-            note(at.getUsageMessage());
+            program.note(at.getUsageMessage());
         }
         StringBuilder text = new StringBuilder("drover: ").append(e.getMessage());
         for (String suggestion : suggestions(e)) {
@@ -247,7 +86,7 @@ public final class Drover {
                     .append(String.join(", ", at.getSubcommands().keySet()));
         }
         text.append("\n  help:  ").append(at.getCommandSpec().qualifiedName()).append(" --help");
-        note(text.toString());
+        program.note(text.toString());
         return ExitCode.USAGE.number();
     }
 
@@ -259,26 +98,16 @@ public final class Drover {
         if (e instanceof CommandException failure) {
             return complain(failure);
         }
-        note("drover: " + at.getCommandSpec().qualifiedName() + " broke\n  why:   " + e
+        program.note("drover: " + at.getCommandSpec().qualifiedName() + " broke\n  why:   " + e
                 + "\n  to do: report it, with what DROVER_DEBUG=1 adds");
-        if (surroundings.variable("DROVER_DEBUG").isPresent()) {
-            e.printStackTrace(surroundings.err());
+        if (program.surroundings().variable("DROVER_DEBUG").isPresent()) {
+            e.printStackTrace(program.surroundings().err());
         }
         return ExitCode.FAILED.number();
     }
 
     private int complain(CommandException failure) {
-        note(failure.text());
+        program.note(failure.text());
         return failure.code().number();
-    }
-
-    /** Reads the version from the JAR's manifest. */
-    static final class Version implements IVersionProvider {
-        @Override
-        public String[] getVersion() {
-            String version = Optional.ofNullable(Drover.class.getPackage().getImplementationVersion())
-                    .orElse("of a build without an archive");
-            return new String[] {"drover " + version};
-        }
     }
 }

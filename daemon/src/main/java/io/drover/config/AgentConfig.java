@@ -1,8 +1,8 @@
 package io.drover.config;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.ClusterSettings;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;

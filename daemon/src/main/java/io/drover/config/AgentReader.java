@@ -1,10 +1,10 @@
 package io.drover.config;
 
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.model.ClusterSettings;
-import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
-import io.drover.model.SettingDefinition;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.SizeText;
 import io.drover.tls.TlsFolder;

@@ -1,6 +1,6 @@
 package io.drover.config;
 
-import io.drover.model.HostAspect;
+import io.drover.model.node.HostAspect;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;

@@ -2,8 +2,8 @@ package io.drover.config;
 
 import io.drover.config.ProbeConfig.Check;
 import io.drover.config.ProbeConfig.Mode;
-import io.drover.model.HostAspect;
 import io.drover.model.TimeOrder;
+import io.drover.model.node.HostAspect;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Words;
 import java.nio.file.InvalidPathException;

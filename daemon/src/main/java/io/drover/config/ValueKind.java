@@ -1,7 +1,7 @@
 package io.drover.config;
 
 import io.drover.model.NodeId;
-import io.drover.model.SettingDefinition;
+import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.SizeText;
 import io.drover.model.text.Words;

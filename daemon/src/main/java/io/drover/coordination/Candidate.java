@@ -1,10 +1,10 @@
 package io.drover.coordination;
 
-import io.drover.model.FencingState;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeHome;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeRecordBuilder;
 import java.util.Optional;
 
 /**

@@ -1,7 +1,7 @@
 package io.drover.coordination;
 
-import io.drover.model.LiveNode;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 

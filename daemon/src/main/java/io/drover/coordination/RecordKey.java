@@ -1,14 +1,14 @@
 package io.drover.coordination;
 
-import io.drover.model.Assignments;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.VmRecord;
 
 /**
  * Names one stored record.

@@ -1,13 +1,13 @@
 package io.drover.coordination;
 
-import io.drover.model.Assignments;
-import io.drover.model.ClusterSettings;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
-import io.drover.model.StepPage;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.StepPage;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.VmRecord;
 
 /**
  * A kind of stored record and the folder that holds it under {@code /drover/<cluster>}.

@@ -1,11 +1,11 @@
 package io.drover.coordination;
 
-import io.drover.model.Operation;
-import io.drover.model.OperationBuilder;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
-import io.drover.model.StepPage;
 import io.drover.model.VmId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationBuilder;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepPage;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

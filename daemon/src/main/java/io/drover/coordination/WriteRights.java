@@ -1,8 +1,8 @@
 package io.drover.coordination;
 
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;

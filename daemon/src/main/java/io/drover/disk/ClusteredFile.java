@@ -1,8 +1,8 @@
 package io.drover.disk;
 
-import io.drover.model.ProtectedGuests;
-import io.drover.model.ProtectedGuests.Entry;
 import io.drover.model.VmId;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests.Entry;
 import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;

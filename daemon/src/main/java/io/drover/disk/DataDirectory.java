@@ -1,13 +1,13 @@
 package io.drover.disk;
 
 import io.drover.config.AgentConfig;
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.node.Folder;
 import java.io.IOException;
 import java.nio.channels.FileChannel;

@@ -2,7 +2,7 @@ package io.drover.disk;
 
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.model.NodeId;
-import io.drover.model.VoterPath;
+import io.drover.model.node.VoterPath;
 import io.drover.node.port.Disk;
 import io.drover.proto.v1.LeaseMemoryFile;
 import io.drover.proto.v1.VoterAddress;

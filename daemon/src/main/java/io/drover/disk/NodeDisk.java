@@ -1,6 +1,6 @@
 package io.drover.disk;
 
-import io.drover.model.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
 import java.io.IOException;
 import java.nio.file.Path;

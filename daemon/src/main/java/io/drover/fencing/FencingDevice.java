@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 
 /**
  * A device that supplies or controls a node's power, such as a baseboard controller or an outlet. Methods block no

@@ -2,7 +2,7 @@ package io.drover.fencing;
 
 import io.drover.config.FencingConfig;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.util.Collections;
 import java.util.List;
 import java.util.SortedMap;

@@ -3,7 +3,7 @@ package io.drover.fencing;
 import io.drover.fencing.Judgement.Answer;
 import io.drover.fencing.PlacedDevice.Order;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

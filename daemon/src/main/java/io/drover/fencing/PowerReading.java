@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 
 /**
  * The power state reported by one device, or by all of a node's devices. It was true at some point during the call, so

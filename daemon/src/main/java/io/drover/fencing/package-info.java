@@ -3,7 +3,7 @@
  * and never depend on each other.
  *
  * <p>This package does not decide that a node is fenced. It reads and switches power, and the engine judges the
- * results. It guarantees that {@link io.drover.model.PowerState#OFF} was read from the intended devices after the
+ * results. It guarantees that {@link io.drover.model.node.PowerState#OFF} was read from the intended devices after the
  * request was made.
  */
 @NullMarked

@@ -1,6 +1,6 @@
 package io.drover.health;
 
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 
 /** A single health check. */
 interface Check {

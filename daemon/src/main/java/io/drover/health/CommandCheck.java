@@ -1,6 +1,6 @@
 package io.drover.health;
 
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;

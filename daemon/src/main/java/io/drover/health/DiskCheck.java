@@ -1,8 +1,8 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.node.HealthLevel;
 import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;

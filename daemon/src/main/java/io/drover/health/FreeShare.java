@@ -1,7 +1,7 @@
 package io.drover.health;
 
 import io.drover.health.Check.Observation;
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 import io.drover.model.text.SizeText;
 import java.util.Locale;
 

@@ -1,7 +1,7 @@
 package io.drover.health;
 
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
 import java.util.List;
 
 /** Asks the hypervisor about one aspect of its host. */

@@ -1,9 +1,9 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Collectors;

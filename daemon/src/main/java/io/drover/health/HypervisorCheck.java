@@ -1,6 +1,6 @@
 package io.drover.health;
 
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 
 /** Checks that the hypervisor responds. */
 record HypervisorCheck(HypervisorAnswer hypervisor) implements Check {

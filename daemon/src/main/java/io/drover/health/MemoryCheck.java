@@ -2,7 +2,7 @@ package io.drover.health;
 
 import io.drover.config.ProbeConfig;
 import io.drover.health.MemorySource.Memory;
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 
 /** Checks the free share of the host's memory. */
 record MemoryCheck(MemorySource source, ProbeConfig.Check.FreeMemory limits) implements Check {

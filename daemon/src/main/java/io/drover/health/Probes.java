@@ -1,9 +1,9 @@
 package io.drover.health;
 
 import io.drover.config.ProbeConfig;
-import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.settings.HealthPolicy;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;

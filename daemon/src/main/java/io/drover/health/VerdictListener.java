@@ -1,6 +1,6 @@
 package io.drover.health;
 
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.ProbeStatus;
 
 /** Notified when a probe's verdict changes. */
 @FunctionalInterface

@@ -7,6 +7,9 @@ import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.calls.VmFailures;
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.HypervFailovers;
+import io.drover.hyperv.failover.Retirement;
 import io.drover.hyperv.guests.AutomaticAction;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Definitions;
@@ -33,9 +36,6 @@ import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.moves.LocalVms;
 import io.drover.hyperv.smb.SmbFileServers;
-import io.drover.hyperv.takeover.HypervTakeovers;
-import io.drover.hyperv.takeover.Retirement;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
@@ -47,20 +47,20 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.Mounts;
-import io.drover.model.DefinitionPath;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.ReplicationRole;
-import io.drover.model.SavedState.Saver;
-import io.drover.model.Shares;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -108,8 +108,8 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     private final Definitions definitions;
     private final ExpectedRegistrations expected = new ExpectedRegistrations(System::nanoTime);
     private final Endings endings;
-    private final TakeoverParts parts;
-    private final HypervTakeovers takeovers;
+    private final FailoverParts parts;
+    private final HypervFailovers failovers;
 
     private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
     private volatile boolean readsDefinitions = true;
@@ -121,17 +121,17 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
      * @throws HypervisorException if the configuration's files cannot be read
      */
     public static HypervHypervisor of(HypervisorConfig.Hyperv config) {
-        return of(config, TakeoverParts.of(new Mounts(config.mounts()), Optional.empty()));
+        return of(config, FailoverParts.of(new Mounts(config.mounts()), Optional.empty()));
     }
 
     /** The same, with what an agent has for takeovers. */
-    public static HypervHypervisor of(HypervisorConfig.Hyperv config, TakeoverParts parts) {
+    public static HypervHypervisor of(HypervisorConfig.Hyperv config, FailoverParts parts) {
         return of(config, parts, exchange -> {});
     }
 
     /** The same, with a listener for the traffic to the host. It is called on any thread. */
     public static HypervHypervisor of(
-            HypervisorConfig.Hyperv config, TakeoverParts parts, Consumer<WsmanExchange> wire) {
+            HypervisorConfig.Hyperv config, FailoverParts parts, Consumer<WsmanExchange> wire) {
         Map<String, Supplier<CimSession>> servers = new HashMap<>();
         config.fileServers()
                 .forEach((name, address) -> servers.put(name, () -> HypervConnection.open(config.at(address))));
@@ -178,7 +178,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 migrationHost,
                 wanted,
                 new FileServers(Map.of()),
-                TakeoverParts.of(Mounts.NONE, Optional.empty()));
+                FailoverParts.of(Mounts.NONE, Optional.empty()));
     }
 
     /** The same, with file servers and with what takeovers need. */
@@ -189,7 +189,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             Optional<String> migrationHost,
             Optional<WantedSettings> wanted,
             FileServers fileServers,
-            TakeoverParts parts) {
+            FailoverParts parts) {
         this.parts = parts;
         this.calls = new HostCalls(session);
         this.inventory = new Inventory(calls);
@@ -207,9 +207,9 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
         this.execution = new VmExecution(power, new DiskMerges(calls), migration);
-        this.takeovers = new HypervTakeovers(calls, registration, expected, migration, parts);
+        this.failovers = new HypervFailovers(calls, registration, expected, migration, parts);
         this.management = new HypervManagement(
-                calls, inventory, connections, definitions, fileServers, takeovers, parts, () -> last);
+                calls, inventory, connections, definitions, fileServers, failovers, parts, () -> last);
     }
 
     @Override
@@ -288,7 +288,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 system -> clustered.contains(system.vm()) && !isNamesake(system) && !system.isReplica();
         return switch (aspect) {
             case SETTINGS -> inspection.settings(isClustered);
-            case SWITCHES -> switchHealth.look(isClustered);
+            case SWITCHES -> switchHealth.poll(isClustered);
             case GUESTS -> inspection.guests(last, isClustered);
             case HARDWARE -> new HardwareRecords(calls).hardware();
             case DISKS -> new HardwareRecords(calls).disks();
@@ -464,9 +464,9 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             throw VmFailures.refused("start", vm.id(), "it is " + state, "resume or restore it, or stop it first");
         }
         checkMemory(vm, free.get());
-        now.ifPresent(found -> takeovers.refuseSuperseded(vm.id(), found.guid()));
+        now.ifPresent(found -> failovers.refuseSuperseded(vm.id(), found.guid()));
         if (now.isEmpty()) {
-            expected.orElseImport(vm.id(), isPlanned::get, () -> takeovers.register(vm, saver, wasPlanned::get));
+            expected.orElseImport(vm.id(), isPlanned::get, () -> failovers.register(vm, saver, wasPlanned::get));
         }
         startRegistered(vm, now, checkPermit);
     }
@@ -479,7 +479,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         SystemFacts here = now.or(() -> named(vm, inventory.one(guid)))
                 .orElseThrow(() -> VmFailures.noSuchGuest("start", vm.id()));
         keepFromStartingByItself(vm, here, settings);
-        copyOf(vm).ifPresent(copy -> takeovers.requireAllIn(vm, copy, settings.get()));
+        copyOf(vm).ifPresent(copy -> failovers.requireAllIn(vm, copy, settings.get()));
         if (now.isPresent() && !here.isStorageLost()) {
             new MacAddresses(calls).keep(vm.id(), here.guid());
         }
@@ -494,7 +494,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         });
         forgotten.remove(vm.id());
         expected.arrived(vm.id());
-        copyOf(vm).ifPresent(takeovers::started);
+        copyOf(vm).ifPresent(failovers::started);
     }
 
     private void refuseIfBeingRemoved(VmSpec vm) {
@@ -574,7 +574,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             case RESTORE -> restore(vm, () -> {});
             case DISCARD_SAVED_STATE -> {
                 SystemFacts saved = now.get();
-                takeovers.refuseSuperseded(vm, saved.guid());
+                failovers.refuseSuperseded(vm, saved.guid());
                 execution.discardSavedState(vm, saved);
             }
         }
@@ -583,7 +583,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public void restore(VmId vm, Runnable checkPermit) {
         SystemFacts saved = find(vm).orElseThrow(() -> VmFailures.noSuchGuest("RESTORE", vm));
-        takeovers.refuseSuperseded(vm, saved.guid());
+        failovers.refuseSuperseded(vm, saved.guid());
         registration.images().ejectingMissing(vm, saved.guid(), () -> {
             checkPermit.run();
             execution.restore(vm, saved);

@@ -5,8 +5,8 @@ import io.drover.hyperv.guests.DiskMerges;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.moves.HypervMigration;
-import io.drover.model.GuestState;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
 

@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.Grounds;
+import io.drover.model.event.Grounds;
 
 /** Hears of each act that cannot be undone, where only the adapter can find the evidence. Called on any thread. */
 public interface Announcer {

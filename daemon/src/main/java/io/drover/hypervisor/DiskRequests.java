@@ -1,8 +1,8 @@
 package io.drover.hypervisor;
 
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

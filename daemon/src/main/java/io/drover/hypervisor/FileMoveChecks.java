@@ -1,8 +1,8 @@
 package io.drover.hypervisor;
 
-import io.drover.model.Severity;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.StoragePlan;
 import java.util.List;
 
 /**

@@ -1,15 +1,15 @@
 package io.drover.hypervisor;
 
-import io.drover.model.ClosedHandles;
-import io.drover.model.HandleAccess;
-import io.drover.model.RoleRemoval;
-import io.drover.model.StorageFacts;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
-import io.drover.model.WindowsRole;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
+import io.drover.model.windows.WindowsRole;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
@@ -50,10 +50,10 @@ public interface HostManagement {
      *
      * @throws HypervisorException if it has to wait for a lock, the share or a long copy
      */
-    Takeover.Result takeOver(Takeover request);
+    DefinitionImport.Result copyDefinition(DefinitionImport request);
 
     /** Returns the definition on record or, if that is gone, the one that a restore or rollback has left. Only reads. */
-    Takeover.Result locate(VmSpec vm);
+    DefinitionImport.Result locate(VmSpec vm);
 
     /**
      * Removes this host's registration of a definition that the VM's own has replaced. Does nothing if there is none.

@@ -1,15 +1,15 @@
 package io.drover.hypervisor;
 
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.VmSpec;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;

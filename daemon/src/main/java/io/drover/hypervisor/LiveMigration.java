@@ -1,8 +1,8 @@
 package io.drover.hypervisor;
 
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

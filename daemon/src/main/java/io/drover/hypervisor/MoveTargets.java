@@ -1,7 +1,7 @@
 package io.drover.hypervisor;
 
-import io.drover.model.HostPath;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.HostPath;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;

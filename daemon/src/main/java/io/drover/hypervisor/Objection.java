@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.Severity;
+import io.drover.model.event.Severity;
 
 /**
  * An obstacle to a proposed move, or a check that was inconclusive.

@@ -1,7 +1,7 @@
 package io.drover.hypervisor;
 
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.ProtectedGuests;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 
 /** What a rehearsal does to its own VMs and files that cannot be undone. Called on any thread. */
 public interface ScratchRemovals {

@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.MoveProgress;
+import io.drover.model.operation.MoveProgress;
 import java.time.Duration;
 
 /** Receives events about a guest that is being sent. */

@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.StoragePlan;
+import io.drover.model.vm.StoragePlan;
 import java.time.Duration;
 
 /**

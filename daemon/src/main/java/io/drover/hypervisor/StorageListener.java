@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.MoveProgress;
+import io.drover.model.operation.MoveProgress;
 
 /** Receives a storage move's progress and, exactly once, its outcome. Called on an adapter thread. */
 public interface StorageListener {

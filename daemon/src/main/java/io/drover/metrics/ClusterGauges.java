@@ -1,7 +1,7 @@
 package io.drover.metrics;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.DrainStatus;
 import io.drover.proto.v1.GetStatusResponse;

@@ -30,7 +30,7 @@ public final class FencingMetrics {
     private static final double[] TAKEOVERS = {0.5, 1, 1.5, 2, 2.5, 3, 4, 5, 6, 8, 10, 15, 20, 30, 60, 120, 300};
 
     private final Histogram requests;
-    private final Histogram takeovers;
+    private final Histogram failovers;
 
     FencingMetrics(PrometheusRegistry registry) {
         requests = Histogram.builder()
@@ -40,7 +40,7 @@ public final class FencingMetrics {
                 .classicOnly()
                 .classicUpperBounds(REQUESTS)
                 .register(registry);
-        takeovers = Histogram.builder()
+        failovers = Histogram.builder()
                 .name("drover_takeover_seconds")
                 .help("Parts of a failover: detection, proof, and the start of each VM.")
                 .labelNames("part")
@@ -48,7 +48,7 @@ public final class FencingMetrics {
                 .classicUpperBounds(TAKEOVERS)
                 .register(registry);
         for (Part part : Part.values()) {
-            takeovers.initLabelValues(Labels.of(part));
+            failovers.initLabelValues(Labels.of(part));
         }
     }
 
@@ -63,6 +63,6 @@ public final class FencingMetrics {
 
     /** Records the duration of a failover phase. */
     public void took(Part part, Duration duration) {
-        takeovers.labelValues(Labels.of(part)).observe(Math.max(0, duration.toNanos()) / 1e9);
+        failovers.labelValues(Labels.of(part)).observe(Math.max(0, duration.toNanos()) / 1e9);
     }
 }

@@ -1,7 +1,7 @@
 package io.drover.metrics;
 
-import io.drover.model.LeaseAction;
-import io.drover.model.RenewalOutcome;
+import io.drover.model.node.LeaseAction;
+import io.drover.model.node.RenewalOutcome;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;

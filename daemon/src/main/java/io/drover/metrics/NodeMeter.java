@@ -3,26 +3,26 @@ package io.drover.metrics;
 import io.drover.coordination.CommitOutcome;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.migration.RefusalCause;
-import io.drover.model.LeaseAction;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.RenewalOutcome;
+import io.drover.model.node.LeaseAction;
+import io.drover.model.node.RenewalOutcome;
+import io.drover.model.vm.MigrationResult;
 import io.drover.node.port.NodeObserver;
 import java.time.Duration;
 
 /** Records a node's activity as metrics. */
 public final class NodeMeter implements NodeObserver {
     private final DroverMetrics metrics;
-    private final TakeoverTimes takeovers;
+    private final FailoverTimes failovers;
 
     public NodeMeter(DroverMetrics metrics) {
         this.metrics = metrics;
-        this.takeovers = new TakeoverTimes(metrics.fencing());
+        this.failovers = new FailoverTimes(metrics.fencing());
     }
 
     @Override
     public void elected(long epoch) {
-        takeovers.begin();
+        failovers.begin();
         metrics.electionWon(epoch);
     }
 
@@ -34,7 +34,7 @@ public final class NodeMeter implements NodeObserver {
     @Override
     public void decided(ClusterView view, Duration took) {
         metrics.decisionTook(took);
-        takeovers.look(view);
+        failovers.poll(view);
     }
 
     @Override

@@ -1,7 +1,7 @@
 package io.drover.metrics;
 
-import io.drover.model.Fault;
-import io.drover.model.FaultKind;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;

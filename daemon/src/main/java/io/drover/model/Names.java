@@ -3,7 +3,7 @@ package io.drover.model;
 import java.util.regex.Pattern;
 
 /** The naming rule for nodes and operations, and for VMs in the first release. */
-final class Names {
+public final class Names {
     private static final Pattern LEGAL = Pattern.compile("[A-Za-z0-9][A-Za-z0-9._-]{0,62}");
 
     private Names() {}
@@ -18,7 +18,7 @@ final class Names {
      * @throws IllegalArgumentException unless it is 1 to 63 letters, digits, dots, underscores or hyphens, starting
      *     with a letter or digit
      */
-    static String check(String kind, String value) {
+    public static String check(String kind, String value) {
         if (!isPlain(value)) {
             throw new IllegalArgumentException(kind + " name: '" + value
                     + "' (expected: 1 to 63 letters, digits, '.', '_' or '-', the first a letter or digit)");

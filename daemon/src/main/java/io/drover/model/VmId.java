@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Printable;
 import java.util.HexFormat;
 import java.util.Locale;

@@ -1,5 +1,5 @@
 /**
- * Records and enums shared by all packages. This package depends on no other.
+ * Records and enums shared by all layers, in a subpackage for each subject. Identifiers and basic values are here.
  *
  * <p>All types are immutable and thread-safe. Durations and byte counts are not negative unless stated.
  */

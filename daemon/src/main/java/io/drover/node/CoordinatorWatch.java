@@ -1,8 +1,8 @@
 package io.drover.node;
 
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.RenewalSeen;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.RenewalSeen;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class CoordinatorWatch {
     }
 
     void start() {
-        loop.every(LOOK_EVERY, this::look);
+        loop.every(LOOK_EVERY, this::poll);
     }
 
     /** Records that the coordinator answered a report. */
@@ -60,7 +60,7 @@ final class CoordinatorWatch {
         answeredAt = Optional.of(loop.instant());
     }
 
-    private void look() {
+    private void poll() {
         Optional<NodeId> coordinator = neighbours.coordinator();
         if (!coordinator.equals(watched) || seat.epoch().isPresent()) {
             watched = coordinator;

@@ -1,7 +1,7 @@
 package io.drover.node;
 
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Power;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.drover.node;
 
-import io.drover.model.RequestError;
+import io.drover.model.problem.RequestError;
 import java.util.function.Consumer;
 
 /** Receives the reason why the process must exit. */

@@ -1,6 +1,6 @@
 package io.drover.node;
 
-import io.drover.model.NodeHome;
+import io.drover.model.node.NodeHome;
 import io.drover.node.lease.LeaseKeeper;
 import java.util.Collections;
 import java.util.Optional;

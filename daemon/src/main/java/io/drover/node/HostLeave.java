@@ -2,12 +2,12 @@ package io.drover.node;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.NodeMode;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;

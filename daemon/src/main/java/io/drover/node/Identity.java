@@ -1,12 +1,12 @@
 package io.drover.node;
 
 import io.drover.coordination.Candidate;
-import io.drover.model.LiveNode;
-import io.drover.model.LocalFolder;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeRecordBuilder;
+import io.drover.model.report.LocalFolder;
 import java.util.Optional;
 
 /**

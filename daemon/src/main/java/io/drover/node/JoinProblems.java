@@ -1,9 +1,9 @@
 package io.drover.node;
 
 import io.drover.coordination.Candidate;
-import io.drover.model.ErrorKind;
 import io.drover.model.Limits;
-import io.drover.model.RequestError;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 
 /** Explains why a node cannot join and what to do about it. */
 final class JoinProblems {

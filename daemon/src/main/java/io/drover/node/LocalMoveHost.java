@@ -2,12 +2,12 @@ package io.drover.node;
 
 import io.drover.engine.agent.NodeEvent;
 import io.drover.hypervisor.HostFacts;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.move.MoveHost;
 import io.drover.node.port.Permit;

@@ -8,26 +8,26 @@ import io.drover.engine.agent.WatchedRecord;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.hypervisor.HostFacts;
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.GuestPoll;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.OperationId;
-import io.drover.model.ProbeStatus;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VoterSet;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.lease.TimedGuests;
-import io.drover.node.maintenance.HostChores;
+import io.drover.node.maintenance.HostTasks;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
@@ -145,21 +145,21 @@ public final class Node {
     /**
      * Closes the node to new VMs while the supplier returns a reason. Existing VMs stay. Call before starting.
      *
-     * @param why see {@link io.drover.model.HealthReport#closedFor}; called on the node's loop, must not block
+     * @param why see {@link io.drover.model.report.HealthReport#closedFor}; called on the node's loop, must not block
      */
     public void closedFor(Supplier<Optional<String>> why) {
         reporting.closedFor(why);
     }
 
     /**
-     * Notes the {@linkplain io.drover.model.NodeReport#loginServers domain controllers} that the node needs.
+     * Notes the {@linkplain io.drover.model.report.NodeReport#loginServers domain controllers} that the node needs.
      * Thread-safe.
      */
     public void loginServersAre(List<String> names) {
         reporting.loginServersAre(names);
     }
 
-    /** See {@link io.drover.model.NodeReport#ensembleSize}. Thread-safe. */
+    /** See {@link io.drover.model.report.NodeReport#ensembleSize}. Thread-safe. */
     public void ensembleSizeIs(int size) {
         reporting.ensembleSizeIs(size);
     }
@@ -170,8 +170,8 @@ public final class Node {
     }
 
     /** Has maintenance runs include this host, with these chores. Call it before {@link #start}. */
-    public void updateHostBy(HostChores chores) {
-        tellSettingsTo(chores::settingsAre);
+    public void updateHostBy(HostTasks tasks) {
+        tellSettingsTo(tasks::settingsAre);
         reporting.updatesHost();
     }
 

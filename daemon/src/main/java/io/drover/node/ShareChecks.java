@@ -1,8 +1,8 @@
 package io.drover.node;
 
-import io.drover.model.DiskAccess;
-import io.drover.model.HostAbilities;
-import io.drover.model.ShareReach;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ShareReach;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
 import java.util.HashMap;
@@ -22,13 +22,13 @@ final class ShareChecks {
 
     private static final int UNDER_WAY_MAX = 128;
 
-    private final DiskLooks looks;
+    private final DiskPolls looks;
     private final Map<String, ShareReach> shares = new HashMap<>();
     private Map<String, List<String>> samples = Map.of();
     private List<String> disks = List.of();
 
     ShareChecks(Loop loop, Guests guests) {
-        this.looks = new DiskLooks(loop, guests);
+        this.looks = new DiskPolls(loop, guests);
     }
 
     /**
@@ -45,13 +45,13 @@ final class ShareChecks {
         for (List<String> few : samples.values()) {
             if (!few.isEmpty()) {
                 List<String> asked = looks.falters(few.get(0)) ? few : few.subList(0, 1);
-                asked.forEach(disk -> looks.look(disk, disks.contains(disk)));
+                asked.forEach(disk -> looks.poll(disk, disks.contains(disk)));
                 wanted.addAll(asked);
             }
         }
         long room = disks.isEmpty() ? 0 : Math.min(BEGUN_AT_ONCE, UNDER_WAY_MAX - looks.underWay());
         for (int i = 0; i < disks.size() && room > 0; i++) {
-            room -= looks.look(disks.get(i), true) ? 1 : 0;
+            room -= looks.poll(disks.get(i), true) ? 1 : 0;
         }
         looks.keepOnly(wanted);
     }

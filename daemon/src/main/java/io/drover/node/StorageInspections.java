@@ -1,6 +1,6 @@
 package io.drover.node;
 
-import io.drover.model.StorageFacts;
+import io.drover.model.report.StorageFacts;
 import io.drover.node.port.Loop;
 import java.time.Duration;
 import java.time.Instant;

@@ -1,12 +1,12 @@
 package io.drover.node;
 
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsMembership;
-import io.drover.model.WindowsOrder;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -59,7 +59,7 @@ final class WindowsNode {
 
     private void next() {
         if (wanted.isEmpty() || wanted.equals(obeyed) || membership.isEmpty()) {
-            look();
+            poll();
             return;
         }
         WindowsOrder order = wanted.get();
@@ -79,17 +79,17 @@ final class WindowsNode {
                                     EventKind.DRAIN,
                                     self,
                                     what + ", and refused: " + refusal + "; run: " + cmdlet));
-            look();
+            poll();
         });
     }
 
-    private void look() {
+    private void poll() {
         loop.when(host.windowsCluster(), (found, failure) -> {
             if (failure == null) {
                 membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
             }
-            loop.lookAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
+            loop.pollAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
         });
     }
 

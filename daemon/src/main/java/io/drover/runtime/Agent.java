@@ -31,12 +31,12 @@ import io.drover.hypervisor.simulated.SimulatedHypervisor;
 import io.drover.metrics.DroverMetrics;
 import io.drover.metrics.MeasuredDevice;
 import io.drover.metrics.NodeMeter;
-import io.drover.model.ErrorKind;
-import io.drover.model.ProbeStatus;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
 import io.drover.model.VmId;
+import io.drover.model.event.Reason;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.LeaseParts;
@@ -46,8 +46,8 @@ import io.drover.platform.files.LogFile;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.platform.supervision.Supervisor;
 import io.drover.runtime.ensemble.AgentEnsemble;
-import io.drover.runtime.ensemble.LeaveForGood;
 import io.drover.runtime.ensemble.OwnServer;
+import io.drover.runtime.ensemble.SelfEviction;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostPower;
@@ -249,7 +249,7 @@ final class Agent implements AutoCloseable {
                         node));
         OwnServer server =
                 closing.add("zookeeper", supervise(config, configFile, data, clock, node, hypervisor, memory));
-        LeaveForGood leave = new LeaveForGood(
+        SelfEviction leave = new SelfEviction(
                 new LeaveMarks(data.path()),
                 config.node(),
                 coordination.records(),

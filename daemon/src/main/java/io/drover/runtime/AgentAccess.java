@@ -20,22 +20,22 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.ClusterSettings;
-import io.drover.model.ErrorKind;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FoundVm;
-import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.StepPage;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.StepPage;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
+import io.drover.model.report.FoundVm;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmRecord;
 import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
@@ -121,7 +121,7 @@ final class AgentAccess implements ClusterAccess {
         this.hypervisorFailure = node::hypervisorFailure;
         seat.onChange(() -> {
             coordinates = seat.isSeated();
-            publishView().ifPresentOrElse(states::look, states::clear);
+            publishView().ifPresentOrElse(states::poll, states::clear);
         });
     }
 

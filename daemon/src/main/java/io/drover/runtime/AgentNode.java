@@ -15,17 +15,17 @@ import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.metrics.DroverMetrics;
-import io.drover.model.EventKind;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAspect;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.ProbeStatus;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.StoragePlan;
 import io.drover.node.ExitListener;
 import io.drover.node.Folder;
 import io.drover.node.Identity;
@@ -180,10 +180,10 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     void start() {
         probes.start();
         loop.execute(node::start);
-        loop.every(LIST_LOOK, this::lookAtList);
+        loop.every(LIST_LOOK, this::pollList);
     }
 
-    private void lookAtList() {
+    private void pollList() {
         Set<VmId> now = listed.get();
         if (!lastListed.containsAll(now)) {
             probes.protectedGuestsChanged();

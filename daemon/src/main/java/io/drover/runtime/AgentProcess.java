@@ -1,6 +1,6 @@
 package io.drover.runtime;
 
-import io.drover.cli.Services;
+import io.drover.cli.command.Services;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigException;
@@ -11,7 +11,7 @@ import io.drover.coordination.ensemble.EnsembleServer;
 import io.drover.disk.DataDirectory;
 import io.drover.disk.FolderIdentity;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.process.LogSetup;
 import io.drover.tls.NodeTls;

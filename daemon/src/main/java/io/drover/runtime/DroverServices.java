@@ -1,6 +1,6 @@
 package io.drover.runtime;
 
-import io.drover.cli.Services;
+import io.drover.cli.command.Services;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.config.ConfigFile;
@@ -8,8 +8,8 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.qemu.demo.GuestImage;
 import io.drover.hypervisor.qemu.guests.GuestConsole;
-import io.drover.model.ClusterSettings;
 import io.drover.model.VmId;
+import io.drover.model.settings.ClusterSettings;
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.io.IOException;

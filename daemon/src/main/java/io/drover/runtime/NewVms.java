@@ -2,13 +2,13 @@ package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
 import io.drover.model.BackOff;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Reason;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.runtime.process.EventLoop;

@@ -1,13 +1,13 @@
 package io.drover.runtime;
 
 import io.drover.api.ClusterServiceServer;
-import io.drover.api.notify.Courier;
 import io.drover.api.notify.EventCopier;
 import io.drover.api.notify.Notification;
+import io.drover.api.notify.NotificationSender;
+import io.drover.api.notify.NotifiedFaults;
 import io.drover.api.notify.Notifier;
 import io.drover.api.notify.SystemLog;
-import io.drover.api.notify.ToldFaults;
-import io.drover.cli.Services;
+import io.drover.cli.command.Services;
 import io.drover.config.AgentConfig;
 import io.drover.config.NotificationConfig;
 import io.drover.config.NotificationConfig.Target;
@@ -15,13 +15,13 @@ import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.metrics.DroverMetrics;
-import io.drover.model.EventKind;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
 import io.drover.model.TimeOrder;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
@@ -70,14 +70,14 @@ record Notifications(
     void start(ZooKeeperCoordination coordination, Closing closing) {
         NotificationConfig settings = config.notifications().orElseThrow();
         for (Target target : settings.targets()) {
-            ToldFaults told = new ToldFaults(
+            NotifiedFaults told = new NotifiedFaults(
                     coordination.noticeBoard(target.name()),
                     config.dataDirectory().resolve("notified." + target.name()));
-            Notifier notifier =
-                    new Notifier(target, settings.after(), Courier.to(target, Notifications::secret), told, this);
+            Notifier notifier = new Notifier(
+                    target, settings.after(), NotificationSender.to(target, Notifications::secret), told, this);
             String name = "drover-notify-" + target.name();
             closing.add(name, new EventLoop(name, clock, Thread.NORM_PRIORITY))
-                    .every(TimeOrder.shorter(settings.after().dividedBy(3), LOOK_EVERY_MAX), notifier::look);
+                    .every(TimeOrder.shorter(settings.after().dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
         }
     }
 
@@ -87,7 +87,7 @@ record Notifications(
         config.notifications().ifPresent(settings -> {
             Notification notification = new Notification(config.cluster(), config.node(), now, List.of(), List.of());
             for (Target target : settings.targets()) {
-                Courier courier = Courier.to(target, Notifications::secret);
+                NotificationSender courier = NotificationSender.to(target, Notifications::secret);
                 results.add(attempt(target.name(), () -> courier.deliver(notification)));
             }
             Reason event = Reason.of(Severity.INFO, EventKind.NOTIFICATION, "notifications", "this is a test");

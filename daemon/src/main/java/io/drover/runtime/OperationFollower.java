@@ -3,13 +3,13 @@ package io.drover.runtime;
 import io.drover.api.StatusResponses;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.ErrorKind;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.RefusalCode;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.StepState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.node.seat.CoordinatorSeat;
 import io.drover.proto.v1.MoveProgressOfVm;
 import io.drover.proto.v1.WatchOperationResponse;
@@ -24,7 +24,7 @@ final class OperationFollower {
     private final Consumer<WatchOperationResponse> listener;
     private final Consumer<Optional<Throwable>> end;
     private final RequestException unseated;
-    private final Runnable onChange = this::look;
+    private final Runnable onChange = this::poll;
     private @Nullable WatchOperationResponse last;
     private boolean ended;
 
@@ -43,7 +43,7 @@ final class OperationFollower {
 
     void start() {
         seat.onChange(onChange);
-        look();
+        poll();
     }
 
     void stop() {
@@ -51,7 +51,7 @@ final class OperationFollower {
         seat.forgetListener(onChange);
     }
 
-    private void look() {
+    private void poll() {
         if (ended) {
             return;
         }

@@ -1,7 +1,7 @@
 package io.drover.runtime;
 
-import io.drover.model.HostPath;
-import io.drover.model.Shares;
+import io.drover.model.vm.HostPath;
+import io.drover.model.vm.Shares;
 import io.drover.platform.files.RealPaths;
 import java.io.IOException;
 import java.nio.file.InvalidPathException;

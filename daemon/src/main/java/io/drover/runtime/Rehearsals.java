@@ -4,12 +4,12 @@ import io.drover.api.ClusterAccess;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.coordination.RecordStore;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.HostResults;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Mounts;
-import io.drover.model.LeaseTerms;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.port.Irreversible;
 import io.drover.runtime.hostsetup.HostCheckServer;
 import io.drover.runtime.hostsetup.VerificationServer;
@@ -38,8 +38,8 @@ final class Rehearsals {
         this.results = new HostResults(config.dataDirectory());
     }
 
-    TakeoverParts parts(HypervisorConfig.Hyperv hyperv) {
-        return TakeoverParts.of(new Mounts(hyperv.mounts()), Optional.of(config.dataDirectory()))
+    FailoverParts parts(HypervisorConfig.Hyperv hyperv) {
+        return FailoverParts.of(new Mounts(hyperv.mounts()), Optional.of(config.dataDirectory()))
                 .with(results::of);
     }
 

@@ -6,7 +6,7 @@ import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.Refusal;
 import io.drover.engine.migration.RefusalCause;
-import io.drover.model.MoveProgress;
+import io.drover.model.operation.MoveProgress;
 import io.drover.platform.messages.EnumMapping;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Accept;

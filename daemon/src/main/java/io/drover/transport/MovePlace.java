@@ -7,7 +7,7 @@ import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.model.NodeId;
-import io.drover.model.StoragePlan;
+import io.drover.model.vm.StoragePlan;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;

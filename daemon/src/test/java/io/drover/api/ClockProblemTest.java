@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.NodeReportBuilder;
 import io.drover.model.UsualReport;
-import io.drover.model.VoterSet;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.NodeReportBuilder;
+import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.drover.coordination.codec.Enums;
-import io.drover.model.Severity;
-import io.drover.model.Topic;
+import io.drover.model.event.Severity;
+import io.drover.model.event.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;

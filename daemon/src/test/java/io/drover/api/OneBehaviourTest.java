@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.model.ClusterSettings;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AffinityKind;
 import io.drover.proto.v1.ClusterServiceGrpc;

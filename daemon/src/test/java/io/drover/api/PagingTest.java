@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.Timestamp;
 import io.drover.DamagedText;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.ListEventsResponse;

@@ -12,19 +12,19 @@ import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.model.Care;
-import io.drover.model.DesiredState;
-import io.drover.model.ErrorKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.FoundVm;
-import io.drover.model.HostAbilities;
-import io.drover.model.Need;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
+import io.drover.model.report.FoundVm;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.DiscoveredVm;
@@ -128,7 +128,7 @@ class VmAdoptionTest {
         }
     }
 
-    private static DiscoveredVm.Builder vm(String name, List<Tie> ties, Need... needs) {
+    private static DiscoveredVm.Builder vm(String name, List<MobilityLimit> mobilityLimits, Need... needs) {
         return DiscoveredVm.newBuilder()
                 .setName(name)
                 .setNode("hv1")
@@ -136,10 +136,13 @@ class VmAdoptionTest {
                 .setMemory(2 * GIB)
                 .setCpus(4)
                 .addNetworks("lan")
-                .setManager(ties.contains(Tie.ROLE) ? Manager.MANAGER_WINDOWS_CLUSTER : Manager.MANAGER_HOST)
+                .setManager(
+                        mobilityLimits.contains(MobilityLimit.ROLE)
+                                ? Manager.MANAGER_WINDOWS_CLUSTER
+                                : Manager.MANAGER_HOST)
                 .setHypervisorId("5A1C")
                 .setDefinition("\\\\fs\\vms\\" + name + ".vmcx")
-                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, ties, List.of(needs), 0)));
+                .setTraits(TraitsCodec.toProto(new VmTraits("HV1", 0, mobilityLimits, List.of(needs), 0)));
     }
 
     private static DiscoveredVm.Builder vm(String name) {
@@ -189,7 +192,7 @@ class VmAdoptionTest {
             assertThat(spec.cpus()).isEqualTo(4);
             assertThat(spec.networks()).containsExactly("lan");
             assertThat(spec.definition()).endsWith("SQL1.vmcx");
-            assertThat(spec.degree()).isEqualTo(Care.PROTECTED);
+            assertThat(spec.degree()).isEqualTo(ProtectionLevel.PROTECTED);
         });
         assertThat(last().desired()).isEqualTo(DesiredState.RUNNING);
         assertThat(last().node()).contains(new NodeId("hv1"));
@@ -260,11 +263,11 @@ class VmAdoptionTest {
 
     @Test
     void aVmThatIsTiedToItsHostIsOnlyMoved() {
-        has(vm("sql1", List.of(Tie.LOCAL_FILES)));
+        has(vm("sql1", List.of(MobilityLimit.LOCAL_FILES)));
 
         assertThat(add(named("sql1")).getNotesList())
-                .containsExactly("it cannot be protected: " + Tie.LOCAL_FILES.text());
-        assertThat(last().spec().care()).isEqualTo(Care.MOVED);
+                .containsExactly("it cannot be protected: " + MobilityLimit.LOCAL_FILES.text());
+        assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
     }
 
     @Test
@@ -275,12 +278,12 @@ class VmAdoptionTest {
 
         assertThat(add(named("win11")).getNotesList())
                 .containsExactly("it cannot be protected: no other host could start it: hv2 lacks the key of its TPM");
-        assertThat(last().spec().care()).isEqualTo(Care.MOVED);
+        assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
     }
 
     @Test
     void aRoleOfAWindowsClusterCanOnlyBeWatched() {
-        has(vm("sql1", List.of(Tie.ROLE)));
+        has(vm("sql1", List.of(MobilityLimit.ROLE)));
 
         assertThat(refused(named("sql1")).why()).contains("only one manager");
 

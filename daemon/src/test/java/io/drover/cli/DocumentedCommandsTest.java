@@ -3,6 +3,7 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.Documentation;
+import io.drover.cli.command.RootCommand;
 import io.drover.cli.shell.Surroundings;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -61,7 +62,7 @@ class DocumentedCommandsTest {
 
     @Test
     void everyCommandThatTheProgramAdvisesIsThere() throws IOException {
-        CommandLine whole = CommandTree.whole(new Drover(Surroundings.ofProcess()));
+        CommandLine whole = CommandTree.whole(new RootCommand(Surroundings.ofProcess()));
         Map<String, String> missing = new TreeMap<>();
         int[] advised = {0};
         try (Stream<Path> files = Files.walk(Path.of("src", "main", "java"))) {
@@ -105,7 +106,7 @@ class DocumentedCommandsTest {
         }
         try {
             String[] arguments = words.subList(1, words.size()).toArray(String[]::new);
-            CommandTree.of(new Drover(Surroundings.ofProcess()), arguments).parseArgs(arguments);
+            CommandTree.of(new RootCommand(Surroundings.ofProcess()), arguments).parseArgs(arguments);
             return Optional.empty();
         } catch (ParameterException e) {
             return Optional.of(String.valueOf(e.getMessage()));

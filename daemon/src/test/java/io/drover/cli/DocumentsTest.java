@@ -5,25 +5,28 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.EnumDescriptor;
 import com.google.protobuf.Descriptors.FieldDescriptor;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.host.HostCommand;
+import io.drover.cli.node.NodeCommand;
 import io.drover.engine.coordinator.round.OperationHistory;
-import io.drover.model.Cause;
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.FailoverAdviceKind;
-import io.drover.model.FaultKind;
-import io.drover.model.FaultRemedy;
-import io.drover.model.Grounds;
 import io.drover.model.Labelled;
 import io.drover.model.Limits;
-import io.drover.model.ObstacleKind;
-import io.drover.model.RefusalCode;
-import io.drover.model.ReplicationFindingKind;
-import io.drover.model.ReplicationHealth;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ReplicationState;
-import io.drover.model.SettingTable;
-import io.drover.model.UnknownWait;
-import io.drover.model.VmSpec;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.FailoverAdviceKind;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.UnknownWait;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.SettingTable;
+import io.drover.model.vm.ReplicationFindingKind;
+import io.drover.model.vm.ReplicationHealth;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.DrainNodeResponse;
@@ -231,7 +234,7 @@ class DocumentsTest {
 
     private List<CommandSpec> commands() {
         List<CommandSpec> commands = new ArrayList<>();
-        collect(CommandTree.whole(new Drover(new Run(home).surroundings())), commands);
+        collect(CommandTree.whole(new RootCommand(new Run(home).surroundings())), commands);
         return commands;
     }
 

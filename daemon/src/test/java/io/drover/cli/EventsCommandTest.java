@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Timestamp;
 import io.drover.cli.output.Quantities;
+import io.drover.cli.status.SeenEvents;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.Severity;

@@ -1,5 +1,6 @@
 package io.drover.cli;
 
+import io.drover.cli.command.HostServices;
 import io.drover.proto.v1.HostChange;
 import io.drover.proto.v1.HostChangeState;
 import io.drover.proto.v1.HostFinding;

@@ -47,7 +47,7 @@ class LocalCommandTest {
     }
 
     private Path services() {
-        return home.resolve("first/META-INF/services/io.drover.cli.Services");
+        return home.resolve("first/META-INF/services/io.drover.cli.command.Services");
     }
 
     @AfterEach

@@ -3,8 +3,8 @@ package io.drover.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.ProblemTrailer;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import io.drover.proto.v1.BlockedMove;
 import io.drover.proto.v1.CancelOperationRequest;
 import io.drover.proto.v1.CancelOperationResponse;

@@ -2,6 +2,8 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.cli.command.AgentFile;
+import io.drover.cli.status.SupportBundle;
 import io.drover.proto.v1.GetStatusResponse;
 import java.io.IOException;
 import java.nio.charset.Charset;

@@ -5,8 +5,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.api.StatusResponses;
 import io.drover.engine.coordinator.status.EstimatedCluster;
-import io.drover.model.DiskSpec;
-import io.drover.model.HandleAccess;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.vm.DiskSpec;
 import io.drover.proto.v1.GetStatusResponse;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.drover.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.CompatibilityReport;
 import io.drover.proto.v1.DesiredState;

@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import io.drover.config.MigrationSettings.Authentication;
 import io.drover.config.MigrationSettings.Performance;
 import io.drover.config.ProbeConfig.Check;
-import io.drover.model.HostAspect;
+import io.drover.model.node.HostAspect;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.file.Files;

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.Candidate.Entry;
 import io.drover.coordination.Candidate.Refusal;
-import io.drover.model.FencingState;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeRecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;

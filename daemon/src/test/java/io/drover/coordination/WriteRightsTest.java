@@ -2,17 +2,17 @@ package io.drover.coordination;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.MigrationResult;
-import io.drover.model.MigrationResult.Outcome;
-import io.drover.model.MigrationResultBuilder;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmRecordBuilder;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.MigrationResult.Outcome;
+import io.drover.model.vm.MigrationResultBuilder;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmRecordBuilder;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;

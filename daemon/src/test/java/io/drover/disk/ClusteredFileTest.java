@@ -3,8 +3,8 @@ package io.drover.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.ProtectedGuests;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;

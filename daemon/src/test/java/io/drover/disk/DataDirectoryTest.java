@@ -6,7 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
 import io.drover.model.NodeId;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.node.Folder;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -3,8 +3,8 @@ package io.drover.disk;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.guard.Deadlines;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.guard.GuardPage;
 import java.io.IOException;
 import java.nio.file.Files;

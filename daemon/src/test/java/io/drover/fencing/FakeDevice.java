@@ -1,6 +1,6 @@
 package io.drover.fencing;
 
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

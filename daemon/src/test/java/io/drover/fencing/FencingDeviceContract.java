@@ -6,7 +6,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.FencingConfig;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.health.Check.Observation;
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -3,9 +3,9 @@ package io.drover.hypervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;

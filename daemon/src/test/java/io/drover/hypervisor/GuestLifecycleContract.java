@@ -4,10 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -1,8 +1,8 @@
 package io.drover.hypervisor;
 
-import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 
 /** Guests for tests of hypervisors. */

@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowableOfType;
 
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

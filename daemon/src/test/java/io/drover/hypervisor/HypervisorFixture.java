@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.catchThrowableOfType;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

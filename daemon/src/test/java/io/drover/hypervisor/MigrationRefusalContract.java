@@ -3,11 +3,11 @@ package io.drover.hypervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestControl;
-import io.drover.model.Severity;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -3,9 +3,9 @@ package io.drover.hypervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.GuestState;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ProtectedGuests;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;

@@ -1,6 +1,6 @@
 package io.drover.hypervisor;
 
-import io.drover.model.MoveProgress;
+import io.drover.model.operation.MoveProgress;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;

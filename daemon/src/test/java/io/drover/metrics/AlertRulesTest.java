@@ -2,7 +2,7 @@ package io.drover.metrics;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FaultKind;
+import io.drover.model.problem.FaultKind;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

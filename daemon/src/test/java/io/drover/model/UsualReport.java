@@ -1,5 +1,16 @@
 package io.drover.model;
 
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.AbilityReport;
+import io.drover.model.report.HealthReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LeaseReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.NodeReportBuilder;
+import io.drover.model.report.PollReport;
+import io.drover.model.report.ResourceReport;
+import io.drover.model.settings.FeatureLevel;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

@@ -1,5 +1,6 @@
 package io.drover.model;
 
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 
 /** The default terms of leases but for one, for tests. */

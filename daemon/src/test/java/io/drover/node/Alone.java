@@ -1,7 +1,7 @@
 package io.drover.node;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.node.port.Power;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;

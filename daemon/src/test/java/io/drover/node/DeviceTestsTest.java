@@ -3,7 +3,7 @@ package io.drover.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.node.port.Power;
 import java.time.Duration;
 import java.util.Collection;

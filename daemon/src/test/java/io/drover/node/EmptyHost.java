@@ -5,16 +5,16 @@ import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Permit;
@@ -84,7 +84,7 @@ public class EmptyHost implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<List<GuestStatus>> look() {
+    public CompletionStage<List<GuestStatus>> poll() {
         return now(List.of());
     }
 

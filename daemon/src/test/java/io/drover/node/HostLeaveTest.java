@@ -3,11 +3,11 @@ package io.drover.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.DrainStatus;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -15,26 +15,26 @@ import io.drover.coordination.Versioned;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.hypervisor.HostLoad;
-import io.drover.model.Assignments;
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.FeatureLevel;
-import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.node.lease.LocalVoter;
@@ -79,7 +79,7 @@ class NodeTest {
     private boolean isLoadUnreadable;
     private final EmptyHost host = new EmptyHost(MEMORY) {
         @Override
-        public CompletionStage<List<GuestStatus>> look() {
+        public CompletionStage<List<GuestStatus>> poll() {
             if (isNextLookBroken) {
                 isNextLookBroken = false;
                 throw new IllegalStateException("a bug");

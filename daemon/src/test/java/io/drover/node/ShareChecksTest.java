@@ -2,10 +2,10 @@ package io.drover.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.HostAbilities;
-import io.drover.model.ShareReach;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ShareReach;
+import io.drover.model.vm.DiskSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

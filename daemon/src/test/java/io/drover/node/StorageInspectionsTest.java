@@ -2,7 +2,7 @@ package io.drover.node;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.StorageFacts;
+import io.drover.model.report.StorageFacts;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.drover.node;
 
 import io.drover.engine.lease.VoterMemory;
-import io.drover.model.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
 import java.time.Duration;
 import java.util.ArrayList;

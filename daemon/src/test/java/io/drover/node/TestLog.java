@@ -1,6 +1,6 @@
 package io.drover.node;
 
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import io.drover.node.port.Log;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;

@@ -76,8 +76,8 @@ public final class TestLoop implements Loop {
     }
 
     @Override
-    public void lookAfter(Duration delay, Runnable look) {
-        after(delay, look);
+    public void pollAfter(Duration delay, Runnable poll) {
+        after(delay, poll);
     }
 
     @Override

@@ -3,17 +3,17 @@ package io.drover.node;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.Announcer;
-import io.drover.model.ClosedHandles;
-import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.StorageFacts;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsMembership;
-import io.drover.model.WindowsOrder;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
 import java.time.Duration;
@@ -60,12 +60,12 @@ class WindowsNodeTest {
         }
 
         @Override
-        public CompletionStage<Takeover.Result> takeOver(Takeover request) {
+        public CompletionStage<DefinitionImport.Result> copyDefinition(DefinitionImport request) {
             throw new AssertionError();
         }
 
         @Override
-        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
+        public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             throw new AssertionError();
         }
 

@@ -2,8 +2,8 @@ package io.drover.runtime;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

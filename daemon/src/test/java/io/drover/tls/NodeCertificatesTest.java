@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.api.access.TlsProbe;
-import io.drover.model.HealthLevel;
+import io.drover.model.node.HealthLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

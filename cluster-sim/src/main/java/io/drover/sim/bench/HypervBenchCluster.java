@@ -2,7 +2,7 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.model.Grounds;
+import io.drover.model.event.Grounds;
 import io.drover.model.text.DurationText;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.Event;

@@ -15,7 +15,7 @@ record HypervFailover(Setup setup, PrintWriter out, RawFile figures) {
         out.flush();
         for (int run = 0; run < runs; run++) {
             try (HypervBenchCluster cluster = HypervBenchCluster.up(setup, folder.resolve("run" + run))) {
-                TakeoverTrial trial = TakeoverTrial.run(setup, cluster);
+                HypervFailoverTrial trial = HypervFailoverTrial.run(setup, cluster);
                 trial.requireComplete();
                 out.printf("the host loses its power, run %d%n", run + 1);
                 trial.print(out);

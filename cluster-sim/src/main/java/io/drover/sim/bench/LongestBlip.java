@@ -1,7 +1,7 @@
 package io.drover.sim.bench;
 
-import io.drover.model.EventKind;
 import io.drover.model.TimeOrder;
+import io.drover.model.event.EventKind;
 import io.drover.sim.lab.GuestLedger;
 import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.Waits;

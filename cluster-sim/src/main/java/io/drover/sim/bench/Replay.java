@@ -8,7 +8,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
+import io.drover.model.operation.Operation;
 import io.drover.sim.world.Ensemble;
 import java.util.HashMap;
 import java.util.List;

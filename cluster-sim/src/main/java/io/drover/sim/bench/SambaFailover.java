@@ -1,6 +1,6 @@
 package io.drover.sim.bench;
 
-import io.drover.model.ByteCount;
+import io.drover.model.text.ByteCount;
 import io.drover.sim.bench.HypervBenchCluster.Samba;
 import io.drover.sim.bench.HypervBenchCluster.Setup;
 import io.drover.sim.bench.HypervBenchCluster.Traffic;
@@ -29,7 +29,8 @@ record SambaFailover(Setup setup, boolean hasLeases, PrintWriter out, RawFile fi
      * @param stateBytes the size of all .vmrs files before the power cut
      * @param traffic of the surviving hosts, from the power cut until the trial ends
      */
-    record Result(TakeoverTrial trial, boolean mayCloseHandles, long closedVms, long stateBytes, Traffic traffic) {}
+    record Result(
+            HypervFailoverTrial trial, boolean mayCloseHandles, long closedVms, long stateBytes, Traffic traffic) {}
 
     void measure(Path folder, int runs) throws IOException, InterruptedException {
         out.printf(
@@ -51,7 +52,7 @@ record SambaFailover(Setup setup, boolean hasLeases, PrintWriter out, RawFile fi
         try (HypervBenchCluster cluster = HypervBenchCluster.up(variant, folder)) {
             long stateBytes = cluster.stateBytes();
             Traffic before = cluster.traffic();
-            TakeoverTrial trial = TakeoverTrial.run(variant, cluster);
+            HypervFailoverTrial trial = HypervFailoverTrial.run(variant, cluster);
             Traffic traffic = cluster.traffic().minus(before);
             long closedVms = cluster.vmsWithClosedHandles();
             figures.write(trial.addTo(figures.line("hyperv-samba")
@@ -104,7 +105,7 @@ record SambaFailover(Setup setup, boolean hasLeases, PrintWriter out, RawFile fi
         }
     }
 
-    private void rowIfComplete(String label, List<Result> results, Function<TakeoverTrial, String> cell) {
+    private void rowIfComplete(String label, List<Result> results, Function<HypervFailoverTrial, String> cell) {
         row(label, results, each -> each.trial().isComplete() ? cell.apply(each.trial()) : "-");
     }
 

@@ -1,13 +1,13 @@
 package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.Defects;

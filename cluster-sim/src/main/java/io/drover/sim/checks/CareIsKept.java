@@ -1,11 +1,11 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.Care;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
 import io.drover.model.text.Words;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Outsider;
@@ -75,7 +75,7 @@ final class CareIsKept extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
             // A host that has lost its list must assume that a record which it cannot read relies on its lease.
@@ -104,12 +104,12 @@ final class CareIsKept extends Invariant {
 
     @Override
     void changes(Truth.Change change) {
-        Optional<Care> degree =
+        Optional<ProtectionLevel> degree =
                 executions.record(change.vm()).map(vm -> vm.spec().degree());
-        boolean isForbidden = degree.orElse(Care.WATCHED) == Care.WATCHED
+        boolean isForbidden = degree.orElse(ProtectionLevel.WATCHED) == ProtectionLevel.WATCHED
                 ? !NOT_BY_DROVER.contains(change.why()) && !Outsider.isCause(change.why())
-                : degree.get() == Care.MOVED && BY_LEASE.contains(change.why());
-        if (degree.orElse(Care.WATCHED) != Care.PROTECTED) {
+                : degree.get() == ProtectionLevel.MOVED && BY_LEASE.contains(change.why());
+        if (degree.orElse(ProtectionLevel.WATCHED) != ProtectionLevel.PROTECTED) {
             judges();
         }
         if (isForbidden && !isExcused(new Belief(change.vm(), change.host()))) {

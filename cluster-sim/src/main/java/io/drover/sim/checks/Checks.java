@@ -3,9 +3,9 @@ package io.drover.sim.checks;
 import io.drover.coordination.Change;
 import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.problem.Fault;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.FileRule;
@@ -200,7 +200,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         noHarm.lookIfRenewalStrayed(now);
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
-            invariants.forEach(each -> each.look(now));
+            invariants.forEach(each -> each.poll(now));
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Outsider;
@@ -91,7 +91,7 @@ final class Executions extends Invariant {
 
     /** The cluster answers for an unforeseen execution once the owner on record has had time to see it. */
     @Override
-    void look(long now) {
+    void poll(long now) {
         all.forEach((vm, hosts) -> hosts.replaceAll((host, execution) -> {
             if (!execution.isUnforeseen()) {
                 return execution;

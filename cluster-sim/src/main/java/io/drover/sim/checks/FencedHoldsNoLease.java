@@ -1,10 +1,10 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKind;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;
@@ -41,7 +41,7 @@ final class FencedHoldsNoLease extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         for (NodeRecord node : fenced.values()) {
             if (cluster.agent(node.id())
                     .filter(agent -> agent.incarnation() == node.incarnation() && agent.leaseState() == LeaseState.HELD)

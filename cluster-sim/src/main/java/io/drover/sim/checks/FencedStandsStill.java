@@ -2,10 +2,10 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;

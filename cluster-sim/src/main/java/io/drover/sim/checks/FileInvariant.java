@@ -1,6 +1,6 @@
 package io.drover.sim.checks;
 
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.FileRule;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.DesiredState;
-import io.drover.model.Fault;
-import io.drover.model.FaultKind;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import java.time.Instant;
 import java.util.List;
@@ -41,7 +41,7 @@ final class HealthyIsTrue extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         if (now - lookedAt < LOOK_EVERY) {
             return;
         }

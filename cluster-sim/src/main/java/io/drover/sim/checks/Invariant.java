@@ -53,7 +53,7 @@ abstract class Invariant {
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {}
 
     /** Called periodically while the simulation is active. */
-    void look(long now) {}
+    void poll(long now) {}
 
     /** Called at the end of a history. */
     void conclude() {}

@@ -1,14 +1,14 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Operation;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Truth;

@@ -44,7 +44,7 @@ final class NeverTwo extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         doubles.keySet().removeIf(vm -> executions.hosts(vm).size() < 2);
         doubles.forEach((vm, begun) -> executions.hosts(vm).forEach((host, execution) -> {
             boolean isCause = execution.why().equals(SimHypervisor.WAKES_UP) && execution.since() >= begun;

@@ -1,13 +1,13 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.shell.Namesakes;
 import io.drover.sim.shell.SimAgent;
@@ -92,7 +92,7 @@ final class NoHarm extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         if (now - lookedAt >= LOOK_EVERY) {
             lookedAt = now;
             followAll(now);

@@ -1,13 +1,13 @@
 package io.drover.sim.checks;
 
 import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
-import io.drover.model.OtherCopy;
 import io.drover.model.VmId;
+import io.drover.model.node.NodeState;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.OtherCopy;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Truth;
@@ -47,7 +47,7 @@ final class NoStartBesideCopy extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         Set<Copy> before = running;
         running = new HashSet<>();
         for (Machine machine : cluster.world().machines()) {

@@ -2,15 +2,15 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.StopRequest;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.Purpose;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -70,7 +70,7 @@ final class NothingInVain extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         if (cluster.world().machines().stream().anyMatch(Machine::isGuardLost)) {
             joinedAt = now;
         }

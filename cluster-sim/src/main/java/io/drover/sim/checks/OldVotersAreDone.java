@@ -1,7 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.sim.shell.AgentNetwork;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;

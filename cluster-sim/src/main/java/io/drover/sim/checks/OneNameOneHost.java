@@ -1,7 +1,7 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
 import io.drover.sim.shell.Namesakes;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;

@@ -1,11 +1,11 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;

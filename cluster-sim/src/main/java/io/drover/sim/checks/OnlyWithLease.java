@@ -4,7 +4,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.guard.Deadlines;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class OnlyWithLease extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         // Include hosts that run nothing yet, because later checks compare against this one.
         Map<NodeId, Long> overdue = new HashMap<>();
         for (Machine machine : cluster.world().machines()) {

@@ -3,7 +3,7 @@ package io.drover.sim.checks;
 import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
@@ -23,7 +23,7 @@ final class QuorumIsSpared extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         for (Machine machine : cluster.world().machines()) {
             if (machine.agent().isRunning()) {
                 downSince.remove(machine.id());

@@ -1,9 +1,9 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
-import io.drover.model.VmRecord;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.List;

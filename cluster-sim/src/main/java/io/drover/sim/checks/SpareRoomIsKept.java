@@ -2,11 +2,11 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.event.EventKind;
+import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import java.util.HashSet;

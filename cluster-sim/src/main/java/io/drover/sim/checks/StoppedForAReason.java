@@ -1,9 +1,9 @@
 package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import java.util.Optional;
 import java.util.Set;

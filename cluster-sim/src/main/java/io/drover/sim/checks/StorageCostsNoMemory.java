@@ -2,11 +2,11 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.StopRequest;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.operation.Operation;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -54,7 +54,7 @@ final class StorageCostsNoMemory extends Invariant {
     }
 
     @Override
-    void look(long now) {
+    void poll(long now) {
         for (VmSpec vm : onShares) {
             executions.record(vm.id()).flatMap(record -> record.phase().node()).ifPresent(owner -> {
                 Place place = new Place(vm.id(), owner);

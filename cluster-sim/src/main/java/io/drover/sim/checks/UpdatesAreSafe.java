@@ -1,13 +1,13 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.maintenance.Chore;
-import io.drover.model.ClusterSettings;
-import io.drover.model.Immovable;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Purpose;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.sim.shell.HostUpdates;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -51,12 +51,12 @@ final class UpdatesAreSafe extends Invariant {
         }
     }
 
-    private void starts(NodeId host, Chore chore) {
+    private void starts(NodeId host, MaintenanceTask task) {
         judges();
-        obstacle(host, chore).ifPresent(why -> broken(host + " starts " + chore.text() + " while " + why));
+        obstacle(host, task).ifPresent(why -> broken(host + " starts " + task.text() + " while " + why));
     }
 
-    private Optional<String> obstacle(NodeId host, Chore chore) {
+    private Optional<String> obstacle(NodeId host, MaintenanceTask task) {
         long now = cluster.world().kernel().now();
         ClusterSettings settings = cluster.world()
                 .ensemble()
@@ -70,7 +70,7 @@ final class UpdatesAreSafe extends Invariant {
             return Optional.of("an update is still running there");
         }
         return executions.all().keySet().stream()
-                .filter(vm -> isKnownToRun(vm, host, now) && !excuses(Excuse.LEFT_RUNNING, mayRunDuring(chore)))
+                .filter(vm -> isKnownToRun(vm, host, now) && !excuses(Excuse.LEFT_RUNNING, mayRunDuring(task)))
                 .findFirst()
                 .map(vm -> vm + " runs there");
     }
@@ -81,10 +81,10 @@ final class UpdatesAreSafe extends Invariant {
     }
 
     /** VMs that cannot move are saved or shut down only for the reboot. */
-    private boolean mayRunDuring(Chore chore) {
+    private boolean mayRunDuring(MaintenanceTask task) {
         HostUpdates updates = cluster.updates();
         return updates.isPermitted(Immovable.RUN)
-                || (chore == Chore.COMMAND
+                || (task == MaintenanceTask.COMMAND
                         && (updates.isPermitted(Immovable.SAVE) || updates.isPermitted(Immovable.SHUT_DOWN)));
     }
 }

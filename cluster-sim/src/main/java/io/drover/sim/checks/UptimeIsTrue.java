@@ -39,7 +39,7 @@ final class UptimeIsTrue extends Invariant {
 
     /** Nothing announces that a guest hangs or waits for its disks, so that is sampled. */
     @Override
-    void look(long now) {
+    void poll(long now) {
         if (now - lookedAt < LOOK_EVERY) {
             return;
         }

@@ -4,12 +4,12 @@ import static io.drover.sim.fuzz.Chance.MILLI;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.MoveKind;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;

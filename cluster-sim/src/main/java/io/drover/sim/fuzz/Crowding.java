@@ -1,9 +1,9 @@
 package io.drover.sim.fuzz;
 
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Priority;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpecBuilder;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.ClusterPlanBuilder;

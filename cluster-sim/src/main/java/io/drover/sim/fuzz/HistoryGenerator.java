@@ -1,16 +1,16 @@
 package io.drover.sim.fuzz;
 
-import io.drover.model.Care;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.FeatureLevel;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FailoverPolicyBuilder;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Words;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Expectations;
@@ -323,7 +323,7 @@ final class HistoryGenerator {
     private VmSpec spec(VmId vm) {
         return VmSpec.of(vm, dice.between(1, 4) * GIB)
                 .withLiveMigratable(dice.chance(0.9))
-                .withCare(hasDegreesOfCare() ? Meddling.care(dice) : Care.PROTECTED);
+                .withCare(hasDegreesOfCare() ? Meddling.care(dice) : ProtectionLevel.PROTECTED);
     }
 
     private boolean hasDegreesOfCare() {

@@ -4,8 +4,8 @@ import static io.drover.sim.fuzz.Chance.MILLI;
 import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;

@@ -2,10 +2,10 @@ package io.drover.sim.fuzz;
 
 import static io.drover.sim.fuzz.Chance.at;
 
-import io.drover.model.Care;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.Words;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
@@ -28,8 +28,10 @@ final class Meddling {
         this.dice = chance.dice();
     }
 
-    static Care care(Dice dice) {
-        return dice.chance(0.6) ? Care.PROTECTED : dice.chance(0.6) ? Care.MOVED : Care.WATCHED;
+    static ProtectionLevel care(Dice dice) {
+        return dice.chance(0.6)
+                ? ProtectionLevel.PROTECTED
+                : dice.chance(0.6) ? ProtectionLevel.MOVED : ProtectionLevel.WATCHED;
     }
 
     Act changeOfCare() {

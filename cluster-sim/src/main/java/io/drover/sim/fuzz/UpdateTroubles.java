@@ -4,8 +4,8 @@ import static io.drover.sim.fuzz.Chance.SECOND;
 import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.Immovable;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;

@@ -5,22 +5,22 @@ import static io.drover.sim.fuzz.Chance.at;
 
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.engine.placement.Affinity;
-import io.drover.model.AffinityRule;
-import io.drover.model.BalanceMode;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailbackMode;
-import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.FeatureLevel;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Priority;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.BalanceMode;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.FailoverPolicyBuilder;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.settings.Rack;
+import io.drover.model.settings.Racks;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
@@ -59,7 +59,8 @@ final class Wishlist {
         for (ClusterPlan.Vm vm : plan.vms()) {
             NodeId owner = vm.owner().orElseThrow();
             long disk = hasLocalDisks && dice.chance(0.3) ? dice.between(1, 3) * DISK : 0;
-            vms.add(new ClusterPlan.Vm(wishes(vm.spec(), owner, vms), vm.owner(), vm.isRunning()).withLocalDisk(disk));
+            vms.add(new ClusterPlan.Vm(preferences(vm.spec(), owner, vms), vm.owner(), vm.isRunning())
+                    .withLocalDisk(disk));
             used.merge(owner, vm.spec().memory(), Long::sum);
             stored.merge(owner, disk, Long::sum);
         }
@@ -88,7 +89,7 @@ final class Wishlist {
                 .build();
     }
 
-    private VmSpec wishes(VmSpec vm, NodeId owner, List<ClusterPlan.Vm> earlier) {
+    private VmSpec preferences(VmSpec vm, NodeId owner, List<ClusterPlan.Vm> earlier) {
         Priority[] priorities = {Priority.HIGH, Priority.MEDIUM, Priority.MEDIUM, Priority.LOW};
         VmSpecBuilder spec = VmSpecBuilder.builder(vm).priority(priorities[dice.below(priorities.length)]);
         if (!earlier.isEmpty() && dice.chance(0.2)) {

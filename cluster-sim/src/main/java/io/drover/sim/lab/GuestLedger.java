@@ -55,7 +55,7 @@ public final class GuestLedger implements AutoCloseable {
     private void watch() {
         try {
             while (!stop.await(LOOK_EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
-                look();
+                poll();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -66,7 +66,7 @@ public final class GuestLedger implements AutoCloseable {
         }
     }
 
-    private synchronized void look() {
+    private synchronized void poll() {
         if (System.nanoTime() >= scanAt) {
             scan();
             scanAt = System.nanoTime() + SCAN_EVERY_NANOS;

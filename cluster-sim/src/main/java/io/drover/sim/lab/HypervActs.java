@@ -2,7 +2,7 @@ package io.drover.sim.lab;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.Backups;
 import io.drover.sim.hyperv.host.EmulatedHost;

@@ -4,7 +4,7 @@ import io.drover.coordination.codec.VmCodec;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.DesiredState;
 import io.drover.sim.hyperv.EmulatedHosts;

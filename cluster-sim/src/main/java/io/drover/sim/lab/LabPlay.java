@@ -1,10 +1,10 @@
 package io.drover.sim.lab;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.VmState;
@@ -128,7 +128,7 @@ final class LabPlay {
         Duration over = elapsed();
         Optional<Duration> goodSince = Optional.empty();
         while (elapsed().compareTo(time.end()) < 0) {
-            look();
+            poll();
             goodSince = broken().isEmpty() ? goodSince.or(() -> Optional.of(elapsed())) : Optional.empty();
             boolean isSteady = goodSince
                     .filter(since -> elapsed().minus(since).compareTo(STEADY) >= 0)
@@ -154,7 +154,7 @@ final class LabPlay {
             Duration left = moment.minus(elapsed());
             // A poll can be slow when no agent answers, so skip it shortly before an act is due.
             if (left.compareTo(LOOK_EVERY.multipliedBy(20)) > 0) {
-                look();
+                poll();
             }
             Duration pause = TimeOrder.shorter(left, LOOK_EVERY);
             Waits.pass(pause.isNegative() ? Duration.ZERO : pause);
@@ -201,7 +201,7 @@ final class LabPlay {
     }
 
     /** Polls the cluster status and records transient states. */
-    private void look() {
+    private void poll() {
         lab.tryStatus().ifPresent(status -> {
             String change = summary(status);
             if (!change.equals(summary(last))) {

@@ -1,7 +1,7 @@
 package io.drover.sim.lab;
 
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.node.HealthLevel;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.ClusterPlan;

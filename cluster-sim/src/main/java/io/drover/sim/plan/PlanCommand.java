@@ -7,7 +7,7 @@ import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Placement;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
-import io.drover.model.ByteCount;
+import io.drover.model.text.ByteCount;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ public final class PlanCommand implements Callable<Integer> {
         }
         Map<String, String> left = new TreeMap<>();
         for (Demand demand : solution.left()) {
-            Choice choice = Placement.choose(demand.party(), solution.hosts(), affinity, Set.of(), Optional.empty());
+            Choice choice = Placement.choose(demand.group(), solution.hosts(), affinity, Set.of(), Optional.empty());
             left.put(
                     demand.first().id().value(),
                     choice instanceof Choice.Nowhere nowhere ? nowhere.text() : "the planner gave up");

@@ -1,7 +1,7 @@
 package io.drover.sim.plan;
 
 import io.drover.model.NodeId;
-import io.drover.model.Rack;
+import io.drover.model.settings.Rack;
 import io.drover.model.text.Words;
 import io.drover.platform.files.YamlText;
 import java.io.IOException;

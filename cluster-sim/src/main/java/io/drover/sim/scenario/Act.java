@@ -1,16 +1,16 @@
 package io.drover.sim.scenario;
 
 import io.drover.engine.maintenance.MaintenanceTerms;
-import io.drover.model.AffinityRule;
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Rack;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.Rack;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
 import io.drover.sim.world.FileFaults;

@@ -1,13 +1,13 @@
 package io.drover.sim.scenario;
 
 import io.drover.coordination.Epoch;
-import io.drover.engine.maintenance.Chore;
-import io.drover.model.FencingState;
-import io.drover.model.GuestState;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -33,7 +33,8 @@ final class Ambushes {
                         changed.forEach(change -> point(change).ifPresent(this::reached)));
         cluster.world().watchGuests((host, state) -> point(state).ifPresent(this::reached));
         cluster.updates()
-                .onCommand((host, chore) -> reached(chore == Chore.COMMAND ? Act.Point.UPDATING : Act.Point.REBOOTING));
+                .onCommand((host, task) ->
+                        reached(task == MaintenanceTask.COMMAND ? Act.Point.UPDATING : Act.Point.REBOOTING));
     }
 
     void lay(Act.Ambush ambush) {

@@ -1,13 +1,13 @@
 package io.drover.sim.scenario;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;

@@ -1,23 +1,23 @@
 package io.drover.sim.scenario;
 
 import io.drover.api.StatusResponses;
-import io.drover.api.maintenance.Sights;
+import io.drover.api.maintenance.ClusterSnapshots;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.Chore;
-import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceFacts;
 import io.drover.engine.maintenance.MaintenanceRun;
 import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.engine.maintenance.NextStep;
 import io.drover.engine.maintenance.StepResult;
-import io.drover.model.DrainPolicy;
-import io.drover.model.Maintenance;
-import io.drover.model.MaintenanceLead;
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.node.maintenance.StepRequest;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.kernel.Kernel;
@@ -69,7 +69,7 @@ final class MaintenanceNight {
     }
 
     private void begin() {
-        List<NodeId> hosts = sight() instanceof ClusterSight.Seen seen ? seen.hostsInService() : List.of();
+        List<NodeId> hosts = snapshot() instanceof ClusterSnapshot.Seen seen ? seen.hostsInService() : List.of();
         update(
                 last -> (last.pending().isEmpty() ? last.followedBy(hosts) : last)
                         .ledBy(name)
@@ -91,7 +91,7 @@ final class MaintenanceNight {
 
     private void decide(MaintenanceRun run, StepResult result) {
         after(ROUND_TRIP, () -> {
-            NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(kernel.now(), result, sight()));
+            NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(kernel.now(), result, snapshot()));
             next.notes().forEach(this::note);
             carryOut(next.step(), outcome -> decide(next.run(), outcome));
         });
@@ -114,7 +114,7 @@ final class MaintenanceNight {
     }
 
     private void poll(MaintenanceStep.Execute step, Consumer<StepResult> then) {
-        MaintenanceStep.Execute start = new MaintenanceStep.Execute(step.node(), step.chore(), true);
+        MaintenanceStep.Execute start = new MaintenanceStep.Execute(step.node(), step.task(), true);
         if (step.starts() && commands.putIfAbsent(start, new StepResult.Running()) == null) {
             execute(start, code -> commands.put(start, StepResult.Exited.with(code)));
         }
@@ -125,10 +125,10 @@ final class MaintenanceNight {
 
     private void execute(MaintenanceStep.Execute step, Consumer<Integer> exit) {
         long updateNanos = cluster.updates().updateTime().toNanos();
-        cluster.updates().announce(step.node(), step.chore());
+        cluster.updates().announce(step.node(), step.task());
         if (act.failsOn().contains(step.node())) {
             after(updateNanos, () -> exit.accept(1));
-        } else if (step.chore() == Chore.REBOOT_COMMAND || act.reboots() == Reboots.ALWAYS) {
+        } else if (step.task() == MaintenanceTask.REBOOT_COMMAND || act.reboots() == Reboots.ALWAYS) {
             cluster.disturb();
             cluster.rebootAsPlanned(step.node());
             exit.accept(0);
@@ -171,8 +171,8 @@ final class MaintenanceNight {
         return new Request.Context("operator", "as the scenario says", isDryRun, name + "-" + ++asked);
     }
 
-    private ClusterSight sight() {
-        return view().map(MaintenanceNight::sightOf).orElse(new ClusterSight.Unseen(NOBODY));
+    private ClusterSnapshot snapshot() {
+        return view().map(MaintenanceNight::snapshotOf).orElse(new ClusterSnapshot.Unseen(NOBODY));
     }
 
     private Optional<ClusterView> view() {
@@ -195,8 +195,8 @@ final class MaintenanceNight {
     }
 
     /** Goes through the status, as the command and the agent do. */
-    static ClusterSight sightOf(ClusterView view) {
-        return Sights.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
+    static ClusterSnapshot snapshotOf(ClusterView view) {
+        return ClusterSnapshots.of(StatusResponses.of(view, subject -> Optional.empty(), Validation.NONE)
                 .setCoordinator("somebody")
                 .build());
     }

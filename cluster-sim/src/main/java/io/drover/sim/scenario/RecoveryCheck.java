@@ -1,9 +1,9 @@
 package io.drover.sim.scenario;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.VoterSet;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Seating;

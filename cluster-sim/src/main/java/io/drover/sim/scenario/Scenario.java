@@ -1,11 +1,11 @@
 package io.drover.sim.scenario;
 
-import io.drover.model.BalanceMode;
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
 import io.drover.model.VmId;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.BalanceMode;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.PlacementPolicy;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestFaults;

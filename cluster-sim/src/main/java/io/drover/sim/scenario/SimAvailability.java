@@ -6,8 +6,8 @@ import io.drover.api.history.Uptimes;
 import io.drover.api.history.Watcher;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.GuestPoll;
 import io.drover.model.NodeId;
+import io.drover.model.report.GuestPoll;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRuns;
@@ -57,7 +57,7 @@ final class SimAvailability implements Checks.Availability {
                                 ? old
                                 : new Recorder(agent, old == null ? GuestRuns.getDefaultInstance() : old.log.runs()));
                 recorder.add(agent.node().recentPolls(), before);
-                agent.lastView().ifPresent(recorder::look);
+                agent.lastView().ifPresent(recorder::poll);
             }
         }
     }
@@ -120,12 +120,12 @@ final class SimAvailability implements Checks.Availability {
             }
         }
 
-        void look(ClusterView view) {
+        void poll(ClusterView view) {
             if (view.now().equals(lastView)) {
                 return;
             }
             lastView = view.now();
-            watcher.look(view, instant(agent.lastViewAt()))
+            watcher.poll(view, instant(agent.lastViewAt()))
                     .ifPresent(watch -> watches.put(new WatchId(agent.machine().id(), watch.getSince()), watch));
             for (NodeId host : watcher.dueLogs()) {
                 Optional.ofNullable(recorders.get(host)).ifPresent(other -> watcher.addLog(host, other.answer(), now));

@@ -5,9 +5,9 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.requests.AskedVm;
 import io.drover.model.NodeId;
-import io.drover.model.RequestException;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.RequestException;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.RequestContext;
 import io.drover.sim.kernel.Journal;
@@ -51,7 +51,7 @@ public final class Stage {
         this.ambushes = new Ambushes(cluster, this::perform);
         this.hosts = new HostTroubles(cluster);
         this.files = new FileActs(world, this::perform);
-        cluster.updates().seeBy(MaintenanceNight::sightOf);
+        cluster.updates().seeBy(MaintenanceNight::snapshotOf);
     }
 
     /** Returns the command outcomes in the order they arrived. */

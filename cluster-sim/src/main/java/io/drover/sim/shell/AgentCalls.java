@@ -2,10 +2,10 @@ package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.NodeOrders;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.GuestReport;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.NodeReport;
 import io.drover.node.port.ReportLine;
 import io.drover.node.port.VoterCalls;
 import io.drover.sim.kernel.Program;

@@ -1,7 +1,7 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.lease.VoterMemory;
-import io.drover.model.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
 import io.drover.sim.world.SimDisk;
 import java.util.Optional;

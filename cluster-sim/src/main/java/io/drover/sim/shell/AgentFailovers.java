@@ -1,19 +1,19 @@
 package io.drover.sim.shell;
 
+import io.drover.hyperv.failover.CopyQueue;
+import io.drover.hyperv.failover.Rehearsed;
+import io.drover.hyperv.failover.RetirementFindings;
+import io.drover.hyperv.failover.StaleRegistration;
 import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.files.FirstStart;
-import io.drover.hyperv.takeover.CopyQueue;
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.hyperv.takeover.RetirementFindings;
-import io.drover.hyperv.takeover.StaleRegistration;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.DefinitionPath;
-import io.drover.model.Grounds;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Grounds;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Permit;
 import io.drover.sim.world.FileTask;
 import io.drover.sim.world.Machine;
@@ -39,7 +39,7 @@ final class AgentFailovers {
     private final World world;
     private final Machine machine;
     private final SimRegistrations registrations;
-    private final CopyQueue<Takeover.Result> takeoverCopies;
+    private final CopyQueue<DefinitionImport.Result> failoverCopies;
     private final CopyQueue<RetirementFindings> retirementCopies;
 
     /** The VMs that are being tidied, or whose definitions are being moved. */
@@ -50,11 +50,11 @@ final class AgentFailovers {
         this.machine = machine;
         this.registrations = machine.hypervisor().registrations();
         Consumer<Runnable> worker = copy -> machine.agent().after(COPY_TIME, copy);
-        this.takeoverCopies = new CopyQueue<>(machine.clock()::read, worker);
+        this.failoverCopies = new CopyQueue<>(machine.clock()::read, worker);
         this.retirementCopies = new CopyQueue<>(machine.clock()::read, worker);
     }
 
-    void takeOver(Takeover request, Consumer<Takeover.Result> result, Done done) {
+    void copyDefinition(DefinitionImport request, Consumer<DefinitionImport.Result> result, Done done) {
         VmSpec vm = request.vm();
         Done requesting = failed -> {
             if (failed.filter(why -> why.kind() == Kind.STORAGE_LOCKED).isPresent()) {
@@ -62,18 +62,20 @@ final class AgentFailovers {
             }
             done.accept(failed);
         };
-        Function<FileTask, Takeover.Result> work = queued(takeoverCopies, vm, request.generation(), (task, monitor) -> {
-            Takeover withDisk =
-                    new Takeover(task.vm(), request.generation(), request.awaitsHandOver(), request.mayRename());
-            Takeover.Result found = task.files().takeOver(withDisk, machine.id().value(), Rehearsed.NEVER, monitor);
-            task.check(found);
-            return found;
-        });
+        Function<FileTask, DefinitionImport.Result> work =
+                queued(failoverCopies, vm, request.generation(), (task, monitor) -> {
+                    DefinitionImport withDisk = new DefinitionImport(
+                            task.vm(), request.generation(), request.awaitsHandOver(), request.mayRename());
+                    DefinitionImport.Result found =
+                            task.files().copyDefinition(withDisk, machine.id().value(), Rehearsed.NEVER, monitor);
+                    task.check(found);
+                    return found;
+                });
         registrations.query(
                 machine.agent(), then(done, () -> run(vm, work, requesting, result.andThen(succeed(done)))));
     }
 
-    void locate(VmSpec vm, Consumer<Takeover.Result> result, Done done) {
+    void locate(VmSpec vm, Consumer<DefinitionImport.Result> result, Done done) {
         run(vm, task -> task.files().locate(task.vm()), done, result.andThen(succeed(done)));
     }
 

@@ -7,23 +7,23 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
-import io.drover.model.ClosedHandles;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
-import io.drover.model.StorageFacts;
-import io.drover.model.StoragePlan;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
@@ -104,9 +104,9 @@ final class AgentGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<List<GuestStatus>> look() {
+    public CompletionStage<List<GuestStatus>> poll() {
         CompletableFuture<List<GuestStatus>> found = new CompletableFuture<>();
-        hypervisor.listings().look(program, listing -> {
+        hypervisor.listings().poll(program, listing -> {
             if (listing.isWhole() || cluster.defects().has(Defect.UNLISTED_IS_OFF)) {
                 found.complete(listing.guests());
             } else {
@@ -119,7 +119,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<DiskAccess> access(DiskSpec disk) {
-        return hypervisor.shares().look(program, disk.path());
+        return hypervisor.shares().poll(program, disk.path());
     }
 
     @Override
@@ -233,15 +233,15 @@ final class AgentGuests implements Guests, GuestMoves {
         }
 
         @Override
-        public CompletionStage<Takeover.Result> takeOver(Takeover request) {
-            CompletableFuture<Takeover.Result> result = new CompletableFuture<>();
-            return call(done -> failovers.takeOver(request, result::complete, done))
+        public CompletionStage<DefinitionImport.Result> copyDefinition(DefinitionImport request) {
+            CompletableFuture<DefinitionImport.Result> result = new CompletableFuture<>();
+            return call(done -> failovers.copyDefinition(request, result::complete, done))
                     .thenCompose(done -> result);
         }
 
         @Override
-        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
-            CompletableFuture<Takeover.Result> result = new CompletableFuture<>();
+        public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
+            CompletableFuture<DefinitionImport.Result> result = new CompletableFuture<>();
             return call(done -> failovers.locate(vm, result::complete, done)).thenCompose(done -> result);
         }
 

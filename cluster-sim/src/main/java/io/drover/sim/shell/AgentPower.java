@@ -1,7 +1,7 @@
 package io.drover.sim.shell;
 
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.node.port.Power;
 import io.drover.sim.kernel.Program;
 import java.util.Collection;

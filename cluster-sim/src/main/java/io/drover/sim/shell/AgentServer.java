@@ -5,7 +5,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.ensemble.ServerChoice;
 import io.drover.engine.ensemble.ServerDuty;
 import io.drover.engine.ensemble.ServerHost;
-import io.drover.model.Racks;
+import io.drover.model.settings.Racks;
 import io.drover.node.port.Loop;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.StoreClient;

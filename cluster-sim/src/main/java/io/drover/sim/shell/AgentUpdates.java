@@ -1,13 +1,13 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.Chore;
-import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.node.Node;
-import io.drover.node.maintenance.HostChores;
+import io.drover.node.maintenance.HostTasks;
 import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -21,7 +21,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeoutException;
 
 /** Connects an agent's part in maintenance runs to the simulated host and network. */
-final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands {
+final class AgentUpdates implements MaintenanceLeader.Ports, HostTasks.Commands {
 
     private static final Duration CALL = Duration.ofSeconds(10);
 
@@ -31,20 +31,20 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
     private final SimCluster cluster;
     private final Machine machine;
     private final Loop loop;
-    private final HostChores chores;
+    private final HostTasks tasks;
     private List<Object> lastProgress = List.of();
 
     AgentUpdates(SimCluster cluster, Machine machine, Node node, Loop loop, Log log) {
         this.cluster = cluster;
         this.machine = machine;
         this.loop = loop;
-        this.chores = new HostChores(machine.id(), loop, this, log);
-        node.updateHostBy(chores);
+        this.tasks = new HostTasks(machine.id(), loop, this, log);
+        node.updateHostBy(tasks);
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), this, log)::settingsAre);
     }
 
     @Override
-    public CompletionStage<ClusterSight> sight(ClusterView view) {
+    public CompletionStage<ClusterSnapshot> snapshot(ClusterView view) {
         // Mere polling changes nothing, and must not keep idle time from being skipped.
         List<Object> progress =
                 List.of(view.settings(), Set.copyOf(view.operations().keySet()));
@@ -52,13 +52,13 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
             lastProgress = progress;
             cluster.disturb();
         }
-        return CompletableFuture.completedStage(cluster.updates().sightOf(view));
+        return CompletableFuture.completedStage(cluster.updates().snapshotOf(view));
     }
 
     @Override
-    public CompletionStage<StepResult.CommandState> chore(long run, MaintenanceStep.Execute step) {
+    public CompletionStage<StepResult.CommandState> task(long run, MaintenanceStep.Execute step) {
         CompletableFuture<StepResult.CommandState> answer = new CompletableFuture<>();
-        loop.lookAfter(CALL, () -> answer.completeExceptionally(new TimeoutException("no answer")));
+        loop.pollAfter(CALL, () -> answer.completeExceptionally(new TimeoutException("no answer")));
         cluster.network()
                 .ask(
                         machine.id(),
@@ -66,7 +66,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
                         (other, reply) -> {
                             try {
                                 StepResult.CommandState exit =
-                                        other.updates().chores.ask(run, step.chore(), step.starts());
+                                        other.updates().tasks.ask(run, step.task(), step.starts());
                                 reply.accept(() -> answer.complete(exit));
                             } catch (RequestException e) {
                                 reply.accept(() -> answer.completeExceptionally(e));
@@ -77,24 +77,24 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
     }
 
     @Override
-    public CompletionStage<HostChores.Outcome> run(long run, Chore chore, Duration limit) {
+    public CompletionStage<HostTasks.Outcome> run(long run, MaintenanceTask task, Duration limit) {
         cluster.updates().storeResult(machine.id(), Optional.empty());
-        CompletionStage<HostChores.Outcome> outcome = start(chore, limit);
+        CompletionStage<HostTasks.Outcome> outcome = start(task, limit);
         loop.when(
                 outcome,
                 (ended, never) -> cluster.updates()
-                        .storeResult(machine.id(), Optional.of(new HostChores.Finished(run, chore, ended.exit()))));
+                        .storeResult(machine.id(), Optional.of(new HostTasks.Finished(run, task, ended.exit()))));
         return outcome;
     }
 
     @Override
-    public CompletionStage<Optional<HostChores.Finished>> recover() {
-        CompletableFuture<Optional<HostChores.Finished>> result = new CompletableFuture<>();
+    public CompletionStage<Optional<HostTasks.Finished>> recover() {
+        CompletableFuture<Optional<HostTasks.Finished>> result = new CompletableFuture<>();
         awaitOrphan(result);
         return result;
     }
 
-    private void awaitOrphan(CompletableFuture<Optional<HostChores.Finished>> result) {
+    private void awaitOrphan(CompletableFuture<Optional<HostTasks.Finished>> result) {
         if (cluster.updates().isUpdating(machine.id())) {
             loop.after(Duration.ofSeconds(1), () -> awaitOrphan(result));
         } else {
@@ -102,9 +102,9 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
         }
     }
 
-    private CompletionStage<HostChores.Outcome> start(Chore chore, Duration limit) {
-        if (chore == Chore.REBOOT_COMMAND) {
-            cluster.updates().announce(machine.id(), chore);
+    private CompletionStage<HostTasks.Outcome> start(MaintenanceTask task, Duration limit) {
+        if (task == MaintenanceTask.REBOOT_COMMAND) {
+            cluster.updates().announce(machine.id(), task);
             // The operating system carries the order out, even if the agent ends first.
             int boot = machine.powerCycles();
             cluster.world()
@@ -112,7 +112,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
                     .after((long) (machine.dice().share() * REBOOT_DELAY_MOST.toNanos()), () -> reboot(boot));
             return CompletableFuture.completedStage(outcome(0));
         }
-        CompletableFuture<HostChores.Outcome> outcome = new CompletableFuture<>();
+        CompletableFuture<HostTasks.Outcome> outcome = new CompletableFuture<>();
         cluster.updates().run(machine.id(), limit, code -> outcome.complete(outcome(code)));
         return outcome;
     }
@@ -125,7 +125,7 @@ final class AgentUpdates implements MaintenanceLeader.Ports, HostChores.Commands
         }
     }
 
-    private static HostChores.Outcome outcome(int code) {
-        return new HostChores.Outcome(StepResult.Exited.with(code), "");
+    private static HostTasks.Outcome outcome(int code) {
+        return new HostTasks.Outcome(StepResult.Exited.with(code), "");
     }
 }

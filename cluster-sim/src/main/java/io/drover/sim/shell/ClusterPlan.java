@@ -1,11 +1,11 @@
 package io.drover.sim.shell;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import io.drover.sim.world.SimLocalDisks;
 import io.drover.sim.world.SimShares;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -96,7 +96,7 @@ public record ClusterPlan(
             NodeId host = owner.orElseThrow(() -> new IllegalArgumentException("a VM with a local disk has no owner"));
             DiskSpec disk =
                     new DiskSpec(SimLocalDisks.folderOf(host) + "/" + spec.id() + "/disk", "raw").withSize(bytes);
-            VmTraits traits = new VmTraits(host.value(), 0, List.of(Tie.LOCAL_FILES), List.of(), bytes);
+            VmTraits traits = new VmTraits(host.value(), 0, List.of(MobilityLimit.LOCAL_FILES), List.of(), bytes);
             return new Vm(spec.withDisks(List.of(disk)).withTraits(traits).withUnleased(true), owner, isRunning);
         }
     }

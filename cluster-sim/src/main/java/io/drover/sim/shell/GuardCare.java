@@ -17,10 +17,10 @@ final class GuardCare {
     }
 
     void begin(Program agent) {
-        agent.every(LOOK_EVERY, LOOK_EVERY, this::look);
+        agent.every(LOOK_EVERY, LOOK_EVERY, this::poll);
     }
 
-    private void look() {
+    private void poll() {
         machine.guard();
         check.reasonToReplace().ifPresent(machine::endGuard);
     }

@@ -36,10 +36,10 @@ final class HostShutdown {
         cluster.world()
                 .journal()
                 .note(machine.id() + " shuts down" + (bootsAfter.isPresent() ? " and boots again" : ""));
-        look();
+        poll();
     }
 
-    private void look() {
+    private void poll() {
         if (machine.powerCycles() != cycle || isStopping) {
             return;
         }
@@ -56,7 +56,7 @@ final class HostShutdown {
                 stop(node);
             }
         });
-        cluster.world().kernel().after(SECOND, this::look);
+        cluster.world().kernel().after(SECOND, this::poll);
     }
 
     private void stop(Node node) {

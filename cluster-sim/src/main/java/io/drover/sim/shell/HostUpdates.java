@@ -1,11 +1,11 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.Chore;
-import io.drover.engine.maintenance.ClusterSight;
-import io.drover.model.Immovable;
+import io.drover.engine.maintenance.ClusterSnapshot;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.model.NodeId;
-import io.drover.node.maintenance.HostChores;
+import io.drover.model.maintenance.Immovable;
+import io.drover.node.maintenance.HostTasks;
 import io.drover.sim.kernel.Kernel;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,14 +28,15 @@ public final class HostUpdates {
 
     private final SimCluster cluster;
     private final List<Running> running = new ArrayList<>();
-    private final List<BiConsumer<NodeId, Chore>> listeners = new ArrayList<>();
-    private final Map<Running, Optional<HostChores.Finished>> results = new HashMap<>();
+    private final List<BiConsumer<NodeId, MaintenanceTask>> listeners = new ArrayList<>();
+    private final Map<Running, Optional<HostTasks.Finished>> results = new HashMap<>();
     private Duration updateTime = DEFAULT_UPDATE;
     private Duration rebootTime = HostShutdown.BEFORE_BOOT;
     private final Set<NodeId> awaitingReboot = new HashSet<>();
     private final Set<NodeId> failing = new HashSet<>();
     private final Set<Immovable> permitted = EnumSet.noneOf(Immovable.class);
-    private Function<ClusterView, ClusterSight> sights = view -> new ClusterSight.Unseen("no status is served");
+    private Function<ClusterView, ClusterSnapshot> snapshots =
+            view -> new ClusterSnapshot.Unseen("no status is served");
 
     /** An update command, which belongs to one boot of its host. */
     private record Running(NodeId host, int powerCycles) {}
@@ -68,14 +69,14 @@ public final class HostUpdates {
     }
 
     /** Adds a listener that is called just before each update or reboot command starts. */
-    public void onCommand(BiConsumer<NodeId, Chore> listener) {
+    public void onCommand(BiConsumer<NodeId, MaintenanceTask> listener) {
         listeners.add(listener);
     }
 
     /** Tells the listeners that a command is about to start. */
-    public void announce(NodeId host, Chore chore) {
-        cluster.world().journal().note(host + " starts " + chore.text());
-        listeners.forEach(listener -> listener.accept(host, chore));
+    public void announce(NodeId host, MaintenanceTask task) {
+        cluster.world().journal().note(host + " starts " + task.text());
+        listeners.forEach(listener -> listener.accept(host, task));
     }
 
     /**
@@ -84,7 +85,7 @@ public final class HostUpdates {
      * @param onExit receives the exit code, or -1 at the limit; not called if the host loses power first
      */
     void run(NodeId host, Duration limit, IntConsumer onExit) {
-        announce(host, Chore.COMMAND);
+        announce(host, MaintenanceTask.COMMAND);
         Running command = current(host);
         running.add(command);
         boolean timesOut = updateTime.compareTo(limit) > 0;
@@ -104,11 +105,11 @@ public final class HostUpdates {
     }
 
     /** Keeps a command's result for the host's later agents, until it boots. */
-    void storeResult(NodeId host, Optional<HostChores.Finished> result) {
+    void storeResult(NodeId host, Optional<HostTasks.Finished> result) {
         results.put(current(host), result);
     }
 
-    Optional<HostChores.Finished> storedResult(NodeId host) {
+    Optional<HostTasks.Finished> storedResult(NodeId host) {
         return results.getOrDefault(current(host), Optional.empty());
     }
 
@@ -117,12 +118,12 @@ public final class HostUpdates {
     }
 
     /** Sets how the leader of a run sees the cluster. That takes the API's code, which this package may not use. */
-    public void seeBy(Function<ClusterView, ClusterSight> sights) {
-        this.sights = sights;
+    public void seeBy(Function<ClusterView, ClusterSnapshot> snapshots) {
+        this.snapshots = snapshots;
     }
 
-    ClusterSight sightOf(ClusterView view) {
-        return sights.apply(view);
+    ClusterSnapshot snapshotOf(ClusterView view) {
+        return snapshots.apply(view);
     }
 
     /** Gives these hosts an update that needs a reboot, and makes the command fail on those. */

@@ -2,12 +2,12 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.world.Ensemble;
 import java.util.ArrayList;
 import java.util.List;

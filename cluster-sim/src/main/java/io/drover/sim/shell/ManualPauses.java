@@ -2,8 +2,8 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
 import io.drover.sim.world.Ensemble;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -1,11 +1,11 @@
 package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKind;
-import io.drover.model.FencingState;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeRecordBuilder;
 import io.drover.sim.world.Namesake;
 import java.util.ArrayList;
 import java.util.List;

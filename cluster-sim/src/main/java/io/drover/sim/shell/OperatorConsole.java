@@ -2,9 +2,9 @@ package io.drover.sim.shell;
 
 import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestException;
 import io.drover.node.seat.AcceptedRequest;
 import io.drover.sim.world.Machine;
 import java.util.Optional;

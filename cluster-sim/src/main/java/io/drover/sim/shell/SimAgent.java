@@ -1,13 +1,13 @@
 package io.drover.sim.shell;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.HealthLevel;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;

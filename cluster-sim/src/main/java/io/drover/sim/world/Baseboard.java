@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import java.util.function.Consumer;

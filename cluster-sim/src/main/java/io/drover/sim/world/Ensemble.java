@@ -3,9 +3,9 @@ package io.drover.sim.world;
 import io.drover.coordination.EnsembleMembers;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.Assignments;
 import io.drover.model.NodeId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.kernel.Kernel;
@@ -81,7 +81,7 @@ public final class Ensemble {
         this.writes = new WritePipeline(this, kernel, dice, network);
         hosts.forEach(host -> servers.add(new StoreServer(host)));
         this.members = new StoreMembers(this, journal);
-        kernel.every(LOOK_EVERY, LOOK_EVERY, this::look);
+        kernel.every(LOOK_EVERY, LOOK_EVERY, this::poll);
     }
 
     public StoreSessions sessions() {
@@ -238,7 +238,7 @@ public final class Ensemble {
         return count >= of.majority();
     }
 
-    private void look() {
+    private void poll() {
         long now = kernel.now();
         if (leader < 0) {
             elect();
@@ -255,13 +255,13 @@ public final class Ensemble {
             return;
         }
         for (int i = 0; i < servers.size(); i++) {
-            lookAfter(i, now);
+            pollAfter(i, now);
         }
-        members.look();
+        members.poll();
         sessions.expireSessions(now);
     }
 
-    private void lookAfter(int number, long now) {
+    private void pollAfter(int number, long now) {
         StoreServer server = servers.get(number);
         if (isReached(leader, number)) {
             server.contactAt = now;
@@ -323,7 +323,7 @@ public final class Ensemble {
         writes.settleUnfinished();
         sessions.renewAll();
         for (int i = 0; i < servers.size(); i++) {
-            lookAfter(i, now);
+            pollAfter(i, now);
         }
     }
 

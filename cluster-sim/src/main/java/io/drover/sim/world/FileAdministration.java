@@ -1,10 +1,10 @@
 package io.drover.sim.world;
 
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

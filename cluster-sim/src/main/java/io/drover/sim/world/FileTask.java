@@ -1,10 +1,10 @@
 package io.drover.sim.world;
 
-import io.drover.hyperv.takeover.FailoverFiles;
+import io.drover.hyperv.failover.FailoverFiles;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskSpec;
-import io.drover.model.Takeover;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -114,7 +114,7 @@ public final class FileTask {
     }
 
     /** Reports whether the share has given this task a reason for the result of its takeover. */
-    public void check(Takeover.Result result) {
+    public void check(DefinitionImport.Result result) {
         if (!result.whyInPlace().isEmpty()) {
             boolean hasReason =
                     share.wasRefused() || !host.world.storage().fileServer().has(result.definition());

@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestState;
-import io.drover.model.Vitals;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestStatus;
+import io.drover.model.vm.GuestStatus;
 import java.util.List;
 
 /**

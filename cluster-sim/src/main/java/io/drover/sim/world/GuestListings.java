@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.model.Survey;
+import io.drover.model.report.Survey;
 import io.drover.sim.kernel.Program;
 import java.util.List;
 import java.util.function.Consumer;
@@ -18,7 +18,7 @@ public final class GuestListings {
     }
 
     /** Lists the guests for a caller. */
-    public void look(Program caller, Consumer<GuestList> found) {
+    public void poll(Program caller, Consumer<GuestList> found) {
         answer(caller, this::listing, found);
     }
 

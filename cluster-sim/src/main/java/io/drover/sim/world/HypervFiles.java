@@ -1,10 +1,10 @@
 package io.drover.sim.world;
 
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.world.SimFileServer.Content;
 import java.util.HashMap;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import io.drover.node.port.Log;
 import io.drover.sim.kernel.Journal;
 import java.util.function.Consumer;

@@ -1,7 +1,7 @@
 package io.drover.sim.world;
 
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
+import io.drover.model.node.HealthLevel;
 import io.drover.node.guard.GuardPage;
 import io.drover.sim.kernel.Clock;
 import io.drover.sim.kernel.Dice;

@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
 import io.drover.coordination.Candidate;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
 import java.util.Optional;
 
 /**

@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.kernel.Dice;
 import java.util.HashMap;
 import java.util.HashSet;

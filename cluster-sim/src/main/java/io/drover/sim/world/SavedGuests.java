@@ -2,8 +2,8 @@ package io.drover.sim.world;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestState;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.SimHypervisor.Done;
 import java.util.Optional;

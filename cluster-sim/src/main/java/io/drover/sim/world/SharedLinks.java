@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Kernel;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -1,17 +1,17 @@
 package io.drover.sim.world;
 
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
-import io.drover.model.HostedVm;
-import io.drover.model.HostedVmBuilder;
-import io.drover.model.ReplicationRole;
-import io.drover.model.Survey;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.HostedVmBuilder;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -97,7 +97,8 @@ public final class SimDefinitions {
     }
 
     private VmTraits traits(VmId vm) {
-        List<Tie> ties = host.world.outsider().hasDevice(vm) ? List.of(Tie.PASS_THROUGH_DISK) : List.of();
-        return new VmTraits(host.self.value(), 0, ties, List.of(), 0);
+        List<MobilityLimit> mobilityLimits =
+                host.world.outsider().hasDevice(vm) ? List.of(MobilityLimit.PASS_THROUGH_DISK) : List.of();
+        return new VmTraits(host.self.value(), 0, mobilityLimits, List.of(), 0);
     }
 }

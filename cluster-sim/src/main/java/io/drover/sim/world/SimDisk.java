@@ -1,7 +1,7 @@
 package io.drover.sim.world;
 
 import io.drover.engine.lease.VoterMemory;
-import io.drover.model.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;

@@ -1,9 +1,9 @@
 package io.drover.sim.world;
 
 import io.drover.hyperv.files.ShareFiles;
-import io.drover.model.ClosedHandles;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.report.ClosedHandles;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -18,7 +18,7 @@ final class SimGuard {
     private final World world;
     private final Machine machine;
     private final Program program;
-    private Runnable look = () -> {};
+    private Runnable poll = () -> {};
 
     SimGuard(World world, Machine machine, Program program) {
         this.world = world;
@@ -42,7 +42,7 @@ final class SimGuard {
                 VERSION,
                 log);
         guard.start(LOOK_EVERY);
-        look = guard::look;
+        poll = guard::poll;
     }
 
     void end() {
@@ -57,7 +57,7 @@ final class SimGuard {
     /** Writes the guard's heartbeat after skipped time, and reads the deadlines once the agent has renewed them. */
     void catchUp() {
         machine.page().setBeat(program.clock().read(), VERSION);
-        program.after(RENEWED, look);
+        program.after(RENEWED, poll);
     }
 
     void hang() {

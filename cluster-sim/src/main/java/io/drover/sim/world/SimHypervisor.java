@@ -2,13 +2,13 @@ package io.drover.sim.world;
 
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestHardware;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestHardware;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;

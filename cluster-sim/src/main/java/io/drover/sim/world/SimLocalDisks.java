@@ -1,9 +1,9 @@
 package io.drover.sim.world;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** The disks that only one simulated host reaches. Their paths name that host. */

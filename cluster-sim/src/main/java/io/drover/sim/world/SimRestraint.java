@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestStatus;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.guard.GuardList;
 import io.drover.node.port.AsyncRestraint;
 import java.util.ArrayList;

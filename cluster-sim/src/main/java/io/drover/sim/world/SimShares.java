@@ -1,12 +1,12 @@
 package io.drover.sim.world;
 
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.Shares;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Program;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -127,7 +127,7 @@ public final class SimShares {
     }
 
     /** Looks at a disk for a caller.  */
-    public CompletionStage<DiskAccess> look(Program caller, String disk) {
+    public CompletionStage<DiskAccess> poll(Program caller, String disk) {
         CompletableFuture<DiskAccess> found = new CompletableFuture<>();
         int life = caller.life();
         answer(disk, found, wakeUp -> caller.run(life, wakeUp));

@@ -60,7 +60,7 @@ final class StoreLink {
         this.whileDisconnected = whileDisconnected;
         this.requests = pipe(host.number(), host.number());
         this.answers = requests;
-        this.looking = program.every(dice.between(1, LOOK_EVERY), LOOK_EVERY, this::look);
+        this.looking = program.every(dice.between(1, LOOK_EVERY), LOOK_EVERY, this::poll);
     }
 
     boolean isConnected() {
@@ -188,7 +188,7 @@ final class StoreLink {
         }
     }
 
-    private void look() {
+    private void poll() {
         if (isConnected()) {
             boolean isLinked = ensemble.isServing(server) && isLinkedTo(server);
             if (isLinked && (!ensemble.sessions().isOpen(session) || ensemble.hangUps(server) != hangUps)) {

@@ -106,7 +106,7 @@ public final class StoreMembers {
     }
 
     /** Lets the servers that follow a leader learn the members. Those that no agent manages add themselves. */
-    void look() {
+    void poll() {
         if (!isManaged && servers().size() == ensemble.size()) {
             return;
         }

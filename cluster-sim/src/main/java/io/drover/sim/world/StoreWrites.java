@@ -7,7 +7,7 @@ import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -62,13 +62,13 @@ final class StoreWrites {
 
     /** The update to an assignments record that follows from a VM change. */
     record Follow(Change change) {
-        io.drover.model.Assignments applyTo(io.drover.model.Assignments before) {
+        io.drover.model.vm.Assignments applyTo(io.drover.model.vm.Assignments before) {
             VmRecord next = after(change);
             return next == null ? before.without(new VmId(change.key().name())) : before.follow(next);
         }
 
         /** Returns whether the assignments still refer to the record that was read. */
-        boolean fits(io.drover.model.Assignments before) {
+        boolean fits(io.drover.model.vm.Assignments before) {
             return !(change instanceof Change.Update<?> update)
                     || update.seen().version() < 0
                     || !(update.seen().value() instanceof VmRecord seen)

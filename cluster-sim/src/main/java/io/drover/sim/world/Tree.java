@@ -2,8 +2,8 @@ package io.drover.sim.world;
 
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.Assignments;
 import io.drover.model.NodeId;
+import io.drover.model.vm.Assignments;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;

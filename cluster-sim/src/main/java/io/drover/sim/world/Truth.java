@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
 import java.util.Optional;
 
 /** Notified of what really happens to guests, regardless of what the cluster believes. */

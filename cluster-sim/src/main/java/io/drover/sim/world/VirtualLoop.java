@@ -64,8 +64,8 @@ public final class VirtualLoop implements Loop {
     }
 
     @Override
-    public void lookAfter(Duration delay, Runnable look) {
-        program.softly(delay.toNanos(), () -> run(look));
+    public void pollAfter(Duration delay, Runnable poll) {
+        program.softly(delay.toNanos(), () -> run(poll));
     }
 
     @Override

@@ -1,6 +1,6 @@
 package io.drover.sim.world;
 
-import io.drover.model.DefinitionPath;
+import io.drover.model.vm.DefinitionPath;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

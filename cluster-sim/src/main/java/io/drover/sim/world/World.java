@@ -1,8 +1,8 @@
 package io.drover.sim.world;
 
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.kernel.Clock;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Journal;

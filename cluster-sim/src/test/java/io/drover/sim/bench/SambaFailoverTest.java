@@ -22,12 +22,12 @@ class SambaFailoverTest {
     /** Two VMs share one slot. Each needs five changes of 100 ms and 2 s of jobs, so the lower bound is 5 s. */
     private static Result result(long memory, boolean mayCloseHandles, int... startSeconds) {
         Setup setup = new Setup(Path.of("drover"), 2, memory, Duration.ofMillis(100), Duration.ZERO, Optional.empty());
-        List<TakeoverTrial.Start> starts = IntStream.of(startSeconds)
-                .mapToObj(after -> new TakeoverTrial.Start(
+        List<HypervFailoverTrial.Start> starts = IntStream.of(startSeconds)
+                .mapToObj(after -> new HypervFailoverTrial.Start(
                         "vm" + after, VmPriority.VM_PRIORITY_MEDIUM, "node2", Duration.ofSeconds(after)))
                 .toList();
-        TakeoverTrial trial =
-                new TakeoverTrial(setup, Duration.ofSeconds(13), starts, 80, 10, Duration.ofSeconds(4), 1);
+        HypervFailoverTrial trial =
+                new HypervFailoverTrial(setup, Duration.ofSeconds(13), starts, 80, 10, Duration.ofSeconds(4), 1);
         return new Result(trial, mayCloseHandles, 0, 2 * memory, new Traffic(2 << 20, 1 << 20));
     }
 

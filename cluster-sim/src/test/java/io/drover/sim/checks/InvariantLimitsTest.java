@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
 import io.drover.engine.lease.VoterMemory;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.sim.scenario.Play;
@@ -112,6 +112,6 @@ class InvariantLimitsTest {
 
     private static void checkAt(int second, Invariant check) {
         check.cluster.runUntil(Duration.ofSeconds(second).toNanos());
-        check.look(check.cluster.world().kernel().now());
+        check.poll(check.cluster.world().kernel().now());
     }
 }

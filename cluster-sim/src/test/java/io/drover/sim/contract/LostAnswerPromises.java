@@ -13,7 +13,7 @@ import io.drover.coordination.RecordStore;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.coordination.zookeeper.Records;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 import io.drover.sim.contract.CoordinationStage.Cut;
 import io.drover.sim.contract.CoordinationStage.Link;
 import java.util.List;

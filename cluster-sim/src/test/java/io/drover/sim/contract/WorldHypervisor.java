@@ -1,22 +1,22 @@
 package io.drover.sim.contract;
 
 import io.drover.hypervisor.Counterpart;
-import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.MigrationPrecheck;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
@@ -72,7 +72,7 @@ final class WorldHypervisor implements Hypervisor {
     @Override
     public List<GuestStatus> guests() {
         AtomicReference<List<GuestStatus>> found = new AtomicReference<>();
-        hypervisor.listings().look(agent, listing -> found.set(listing.guests()));
+        hypervisor.listings().poll(agent, listing -> found.set(listing.guests()));
         hosts.await("a look at all guests", () -> found.get() != null);
         return found.get();
     }
@@ -144,13 +144,13 @@ final class WorldHypervisor implements Hypervisor {
 
         @Override
         public Reception examine(VmSpec vm, StoragePlan plan) {
-            return new Foresight(WorldHypervisor.this).examine(machine.id() + PORT, vm, plan);
+            return new MigrationPrecheck(WorldHypervisor.this).examine(machine.id() + PORT, vm, plan);
         }
 
         @Override
         public List<Objection> check(
                 VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-            return new Foresight(WorldHypervisor.this).check(vm, plan);
+            return new MigrationPrecheck(WorldHypervisor.this).check(vm, plan);
         }
 
         @Override

@@ -3,10 +3,10 @@ package io.drover.sim.fuzz;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.LivenessCheck;

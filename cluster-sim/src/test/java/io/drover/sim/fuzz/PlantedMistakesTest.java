@@ -58,7 +58,7 @@ class PlantedMistakesTest {
                         500),
                 mistake(
                         "a look at a disk that ends in an error has reached it",
-                        "node.DiskLooks",
+                        "node.DiskPolls",
                         "failure == null ? found : DiskAccess.UNKNOWN",
                         "failure == null ? found : DiskAccess.READ",
                         Profile.SHARES,

@@ -12,7 +12,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What an owner does with checkpoints and files, none of which loses data. */
-class CheckpointMergesTest extends TakeoverFixture {
+class CheckpointMergesTest extends DefinitionImportFixture {
     @AfterEach
     void nothingIsLost() {
         assertThat(hosts.losses()).isEmpty();
@@ -55,7 +55,7 @@ class CheckpointMergesTest extends TakeoverFixture {
         delete(hv1, checkpoint(hv1, 32768));
         assertThat(disks()).hasSize(2);
 
-        takeOver(true);
+        failOver(true);
 
         assertThat(disks()).hasSize(resumes ? 1 : 2);
         allowMerges(hv2, 1);

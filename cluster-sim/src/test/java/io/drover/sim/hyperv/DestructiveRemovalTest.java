@@ -15,7 +15,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What removing an old registration does to the VM's data, and that the truth notices it. */
-class DestructiveRemovalTest extends TakeoverFixture {
+class DestructiveRemovalTest extends DefinitionImportFixture {
     static Stream<Misbehaviour> harmlessForms() {
         return Misbehaviour.forms().stream().filter(form -> !form.isHostile());
     }
@@ -61,7 +61,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     void aCarefulTakeoverThereAndBackLosesNothing(Misbehaviour form) throws IOException {
         forms(form);
         String checkpoint = checkpoint(hv1, 2);
-        takeOver(true);
+        failOver(true);
         assertThat(setting(hv2, checkpoint, "ConfigurationDataRoot")).isEqualTo(COPY);
         assertThat(losses()).isEmpty();
         delete(hv2, checkpoint);
@@ -100,7 +100,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     @Test
     void aCarelessRemovalBreaksTheVmOfAnotherHost() throws IOException {
         var unused = checkpoint(hv1, 2);
-        takeOver(false);
+        failOver(false);
         unused = checkpoint(hv2, 2);
         change(hv2, 3);
 
@@ -128,7 +128,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     void aCriticalVmMergesOnlyInTheHostileForm(boolean merges) throws IOException {
         hosts.misbehave("HV1", Misbehaviour.CRITICAL_REMOVAL_MERGES, merges);
         var unused = checkpoint(hv1, 2);
-        takeOver(true);
+        failOver(true);
         change(hv2, 3);
 
         retire(hv1);
@@ -140,7 +140,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     @Test
     void aCriticalVmMayRefuseItsRemoval() throws IOException {
         forms(Misbehaviour.CRITICAL_REMOVAL_REFUSED);
-        takeOver(true);
+        failOver(true);
 
         assertThat(destroy(hv1).returnValue()).isEqualTo(32775);
     }
@@ -150,7 +150,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     void aMergeOfLockedDisksIsAbandonedOrRetried(boolean isRetried) throws IOException {
         hosts.misbehave("HV1", Misbehaviour.LOCKED_MERGE_RETRIED, isRetried);
         var unused = branches();
-        takeOver(false);
+        failOver(false);
         retire(hv1);
         change(hv2, 3);
         assertThat(losses()).isEmpty();
@@ -165,7 +165,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     void locksDoNotProtectABranch() throws IOException {
         forms(Misbehaviour.UNLOCKED_BRANCHES_DELETED);
         List<String> checkpoints = branches();
-        takeOver(false);
+        failOver(false);
 
         retire(hv1);
 
@@ -175,7 +175,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
     @Test
     void theAnswerMayBeFalseEitherWay() throws IOException {
         forms(Misbehaviour.REMOVAL_SUCCEEDS_FALSELY, Misbehaviour.REMOVAL_FAILS_FALSELY);
-        takeOver(true);
+        failOver(true);
 
         assertThat(ended(hv1, destroy(hv1))).isEqualTo("7");
         assertThat(hv1.enabledState(VM)).isPresent();
@@ -185,7 +185,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
 
     @Test
     void aLateRemovalHitsTheVmThatHasComeBack() throws IOException {
-        takeOver(true);
+        failOver(true);
         change(hv2, 3);
         forms(Misbehaviour.REMOVAL_LATE);
         CompletableFuture<Caller.Answer> late = sendRemoval(hv1);
@@ -204,7 +204,7 @@ class DestructiveRemovalTest extends TakeoverFixture {
 
     @Test
     void anOldDefinitionStartsWithAnOldTpmAndWithoutTheLastWrites() throws IOException {
-        takeOver(false);
+        failOver(false);
         var unused = checkpoint(hv2, 2);
         change(hv2, 3);
 

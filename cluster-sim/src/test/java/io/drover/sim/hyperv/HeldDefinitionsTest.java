@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How hosts hold the files of a VM, and follow what others do to them. */
-class HeldDefinitionsTest extends TakeoverFixture {
+class HeldDefinitionsTest extends DefinitionImportFixture {
     private static final String OWN = "Microsoft:" + VM;
 
     /** Prints which lock it gets on each file, as an agent's process does. */
@@ -153,7 +153,7 @@ class HeldDefinitionsTest extends TakeoverFixture {
 
     @Test
     void aMissingDefinitionHasItsForms() throws IOException {
-        takeOver(true);
+        failOver(true);
         assertThat(hv1.enabledState(VM)).contains("3");
         assertThat(setting(hv1, OWN, "ConfigurationDataRoot")).isEqualTo(ROOT);
 
@@ -178,7 +178,7 @@ class HeldDefinitionsTest extends TakeoverFixture {
                         .returnValue())
                 .isZero();
 
-        takeOver(true);
+        failOver(true);
 
         assertThat(hv2.query("SELECT * FROM Msvm_VirtualSystemReferencePoint")).hasSize(loses ? 0 : 1);
     }

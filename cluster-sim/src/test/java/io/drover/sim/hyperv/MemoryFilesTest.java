@@ -10,7 +10,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** The sizes of .vmrs files, and what an import does without one. */
-class MemoryFilesTest extends TakeoverFixture {
+class MemoryFilesTest extends DefinitionImportFixture {
     private static final long MEMORY = EmulatedHosts.spec(1).memoryMib() << 20;
     private static final long SMALL = 48 << 10;
 

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.Vitals;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import io.drover.runtime.guard.PortRestraint;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;

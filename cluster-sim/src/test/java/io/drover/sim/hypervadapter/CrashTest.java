@@ -5,9 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.HypervHypervisor;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAspect;
+import io.drover.model.node.HostAspect;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;

@@ -4,14 +4,14 @@ import io.drover.config.HostPort;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WantedSettings;
 import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.management.FileServers;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanAuthentication;
 import io.drover.hyperv.wsman.WsmanLimits;
 import io.drover.hyperv.wsman.WsmanSettings;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
@@ -64,7 +64,7 @@ final class Emulated {
     }
 
     /** Returns an adapter that takes VMs over, as an agent's does. */
-    static HypervHypervisor adapter(CimSession session, String name, TakeoverParts parts) {
+    static HypervHypervisor adapter(CimSession session, String name, FailoverParts parts) {
         return new HypervHypervisor(
                 session,
                 List.of(EmulatedHosts.SHARE),

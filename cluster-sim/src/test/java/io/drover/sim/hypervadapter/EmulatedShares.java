@@ -1,8 +1,8 @@
 package io.drover.sim.hypervadapter;
 
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.files.MountedShares;
 import io.drover.hyperv.files.ShareFiles;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Mounts;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.util.Optional;
@@ -13,7 +13,7 @@ final class EmulatedShares {
 
     static ShareFiles of(EmulatedHosts hosts, String host) {
         if (hosts.samba().isPresent()) {
-            return TakeoverParts.of(new Mounts(hosts.mounts(host)), Optional.empty())
+            return FailoverParts.of(new Mounts(hosts.mounts(host)), Optional.empty())
                     .files();
         }
         return new MountedShares(new Mounts(hosts.mounts(host)), (file, tolerance) -> switch (hosts.sharingOf(file)) {

@@ -16,7 +16,7 @@ import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.drover.model.FailbackMode;
-import io.drover.model.GuestState;
 import io.drover.model.OperationId;
-import io.drover.model.Priority;
-import io.drover.model.RoleRemoval;
-import io.drover.model.Tie;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
-import io.drover.model.WindowsRole;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Priority;
+import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
+import io.drover.model.windows.WindowsRole;
 import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Touches;
@@ -45,16 +45,16 @@ class FailoverClusterTest extends EstateFixture {
         cluster().join(hv1);
         cluster().join(hv2);
         cluster().addRole(ROLE, hv1, running("C:\\ClusterStorage\\Volume1\\web", "9.0"), policy);
-        await().atMost(LIMIT).until(() -> look().roles().equals(List.of(new WindowsCluster.Part("web", "online"))));
+        await().atMost(LIMIT).until(() -> poll().roles().equals(List.of(new WindowsCluster.Part("web", "online"))));
     }
 
-    private WindowsCluster look() {
+    private WindowsCluster poll() {
         var unused = site.one.guests();
         return management(site.one).windowsCluster().orElseThrow();
     }
 
     private void awaitState(String state) {
-        await().atMost(LIMIT).untilAsserted(() -> assertThat(look().ownState()).isEqualTo(state));
+        await().atMost(LIMIT).untilAsserted(() -> assertThat(poll().ownState()).isEqualTo(state));
     }
 
     @ParameterizedTest
@@ -64,14 +64,14 @@ class FailoverClusterTest extends EstateFixture {
         cluster().setAntiAffinityEnforced(true);
         role(new RolePolicy(3000, List.of("hv2", "hv1"), List.of("hv1"), List.of("shops"), true));
 
-        assertThat(surveyed(site.one).traits().ties()).containsExactly(Tie.ROLE);
+        assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(MobilityLimit.ROLE);
         assertThat(surveyed(site.one).role())
                 .contains(new WindowsRole(ROLE, Priority.HIGH, List.of("shops"), true, FailbackMode.IMMEDIATE));
         WindowsRole.Owners owners = management(site.one).roleOwners(ROLE);
         assertThat(owners.preferred()).containsExactly("hv2", "hv1");
         assertThat(owners.possible()).containsExactly("hv1");
         assertThat(RoleRemoval.of(ROLE, owners.resources())).isEqualTo(new RoleRemoval.Allowed(ROLE, GUID));
-        assertThat(look().volumes()).containsExactly(new WindowsCluster.Part("C:\\ClusterStorage\\Volume1", "online"));
+        assertThat(poll().volumes()).containsExactly(new WindowsCluster.Part("C:\\ClusterStorage\\Volume1", "online"));
         assertThat(smokeTest())
                 .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
                 .containsEntry("the marks of clustered VMs", "1 VMs");
@@ -81,8 +81,8 @@ class FailoverClusterTest extends EstateFixture {
     void theClusterIsReadWithoutTheClassOfSharedVolumes() {
         role(RolePolicy.USUAL);
         hv1.misbehaviours().setMissing(Set.of("MSCluster_ClusterSharedVolume"));
-        assertThat(look().ownState()).isEqualTo(WindowsCluster.UP);
-        assertThat(look().volumes()).isEmpty();
+        assertThat(poll().ownState()).isEqualTo(WindowsCluster.UP);
+        assertThat(poll().volumes()).isEmpty();
     }
 
     @ParameterizedTest
@@ -92,9 +92,9 @@ class FailoverClusterTest extends EstateFixture {
 
         site.hosts.misbehave("HV1", which, true);
 
-        assertThat(surveyed(site.one).traits().ties()).containsExactly(Tie.ROLE);
+        assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(MobilityLimit.ROLE);
         assertThat(surveyed(site.one).role()).isEmpty();
-        assertThat(look().isEmptied()).isFalse();
+        assertThat(poll().isEmptied()).isFalse();
         assertThat(smokeTest().get("a Windows failover cluster")).startsWith("FAILED");
     }
 
@@ -104,7 +104,7 @@ class FailoverClusterTest extends EstateFixture {
         running();
 
         assertThat(management(site.one).windowsCluster()).isEmpty();
-        assertThat(surveyed(site.one).traits().ties()).isEmpty();
+        assertThat(surveyed(site.one).traits().mobilityLimits()).isEmpty();
     }
 
     @ParameterizedTest
@@ -114,7 +114,7 @@ class FailoverClusterTest extends EstateFixture {
 
         management(site.one).obey(DRAIN);
         awaitState(WindowsCluster.DRAINED);
-        assertThat(look().isEmptied()).isTrue();
+        assertThat(poll().isEmptied()).isTrue();
         WindowsOrder resume = new WindowsOrder(OPERATION, Optional.of(mode));
         management(site.one).obey(resume);
         management(site.one).obey(resume);
@@ -135,7 +135,7 @@ class FailoverClusterTest extends EstateFixture {
         management(site.one).obey(DRAIN);
 
         awaitState(WindowsCluster.DRAIN_FAILED);
-        assertThat(look().isEmptied()).isFalse();
+        assertThat(poll().isEmptied()).isFalse();
     }
 
     @Test
@@ -146,8 +146,8 @@ class FailoverClusterTest extends EstateFixture {
         assertThatThrownBy(() -> management(site.one).obey(DRAIN)).hasMessageContaining("Pause");
         assertThatThrownBy(() -> management(site.one).removeRole(ROLE)).hasMessageContaining("DestroyGroup");
 
-        assertThat(look().ownState()).isEqualTo(WindowsCluster.UP);
-        assertThat(look().roles()).hasSize(1);
+        assertThat(poll().ownState()).isEqualTo(WindowsCluster.UP);
+        assertThat(poll().roles()).hasSize(1);
     }
 
     @Test
@@ -157,7 +157,7 @@ class FailoverClusterTest extends EstateFixture {
 
         management(site.one).removeRole(ROLE);
 
-        assertThat(surveyed(site.one).traits().ties()).isEmpty();
+        assertThat(surveyed(site.one).traits().mobilityLimits()).isEmpty();
         assertThat(surveyed(site.one).state()).isEqualTo(GuestState.RUNNING);
         assertThat(objections()).isEmpty();
     }

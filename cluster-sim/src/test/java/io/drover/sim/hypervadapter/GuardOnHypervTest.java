@@ -3,8 +3,8 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.wsman.WsmanSession;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.runtime.guard.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;

@@ -6,8 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hyperv.calls.HypervProblem;
-import io.drover.model.Need;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.host.Fitting;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;

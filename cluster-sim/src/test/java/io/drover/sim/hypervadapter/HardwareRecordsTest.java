@@ -2,9 +2,9 @@ package io.drover.sim.hypervadapter;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.HealthRecords;
 import java.io.IOException;

@@ -14,7 +14,7 @@ import io.drover.hypervisor.HypervisorContract;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import java.io.IOException;

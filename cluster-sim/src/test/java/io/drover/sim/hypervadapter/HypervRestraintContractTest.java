@@ -2,8 +2,8 @@ package io.drover.sim.hypervadapter;
 
 import io.drover.hypervisor.Restraint;
 import io.drover.hypervisor.RestraintContract;
-import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestStatus;
 import io.drover.runtime.guard.PortRestraint;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedHost;

@@ -13,15 +13,15 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.GuestControl;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
-import io.drover.model.HostedVm;
-import io.drover.model.Need;
-import io.drover.model.StoragePlan;
-import io.drover.model.Survey;
 import io.drover.model.VmId;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.StoragePlan;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.Fitting;
@@ -208,12 +208,12 @@ class MissingSchemaTest {
         Set<String> missing = new TreeSet<>(OptionalFeatures.names());
         missing.remove(kept);
         missing.add(SUMMARY_METHOD);
-        try (TakeoverSite cluster = new TakeoverSite(Files.createDirectory(folder.resolve("cluster")))) {
+        try (FailoverSite cluster = new FailoverSite(Files.createDirectory(folder.resolve("cluster")))) {
             cluster.hosts
                     .hostNames()
                     .forEach(name -> cluster.hosts.host(name).misbehaviours().setMissing(missing));
-            TakeoverSite.Guest vm = cluster.run("shop");
-            TakeoverSite.Agent one = vm.agent("HV1");
+            FailoverSite.Guest vm = cluster.run("shop");
+            FailoverSite.Agent one = vm.agent("HV1");
             assertThat(OneMove.move(one.adapter, vm.agent("HV2").adapter, vm.spec))
                     .isEqualTo("departed");
 
@@ -295,7 +295,7 @@ class MissingSchemaTest {
                         each.cpus(),
                         each.disks(),
                         each.traits().isKnown(),
-                        each.traits().ties())));
+                        each.traits().mobilityLimits())));
         results.put("networks", vm.map(HostedVm::networks));
         results.put("devices", vm.map(HostedVm::devices));
         results.put("guest name", vm.map(HostedVm::guestName));

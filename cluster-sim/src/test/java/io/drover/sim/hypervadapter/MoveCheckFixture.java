@@ -17,7 +17,7 @@ import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.Counterpart;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
-import io.drover.model.StoragePlan;
+import io.drover.model.vm.StoragePlan;
 import io.drover.sim.hyperv.host.Vm;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -11,7 +11,7 @@ import io.drover.hyperv.HypervHypervisor;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendRecord;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;

@@ -1,5 +1,7 @@
 package io.drover.sim.hypervadapter;
 
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.rehearsal.HostRehearsals;
@@ -7,10 +9,8 @@ import io.drover.hyperv.rehearsal.HostResults;
 import io.drover.hyperv.rehearsal.TrialPlan;
 import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.rehearsal.Trials;
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Mounts;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
 import io.drover.sim.hyperv.EmulatedHosts;
@@ -66,7 +66,7 @@ final class RehearsalStage implements AutoCloseable {
         try {
             Path data = Files.createDirectories(folder.resolve("agent-" + host));
             HostResults kept = new HostResults(data);
-            TakeoverParts parts = new TakeoverParts(
+            FailoverParts parts = new FailoverParts(
                     new Mounts(hosts.mounts(host)),
                     shares.apply(EmulatedShares.of(hosts, host)),
                     new KnownRegistrations(Optional.empty(), hosts::now),

@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.Scratch;
@@ -15,7 +16,6 @@ import io.drover.hyperv.rehearsal.ScratchAct;
 import io.drover.hyperv.rehearsal.TrialPlan;
 import io.drover.hyperv.rehearsal.TrialStep;
 import io.drover.hyperv.rehearsal.Trials;
-import io.drover.hyperv.takeover.Rehearsed;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;

@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.hypervisor.Hypervisor;
-import io.drover.model.GuestState;
-import io.drover.model.Replication;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ReplicationState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
 import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.EmulatedReplication.Action;
 import io.drover.sim.hyperv.host.EnabledState;

@@ -6,10 +6,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.drover.hyperv.HypervHypervisor;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,17 +1,17 @@
 package io.drover.sim.hypervadapter;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
-import io.drover.cli.HostServices.SelfTestPart;
+import io.drover.cli.command.HostServices.SelfTestPart;
 import io.drover.config.ConfigFile;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionTable;
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.guests.KnownRegistrations;
 import io.drover.hyperv.rehearsal.AgentUnderTest;
 import io.drover.hyperv.rehearsal.LocalMachine;
 import io.drover.hyperv.rehearsal.SingleHostRehearsal;
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Mounts;
 import io.drover.node.TestLog;
 import io.drover.node.port.Irreversible;
@@ -64,8 +64,8 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                         .replaceFirst("(?s) *liveMigration:.*", ""));
     }
 
-    private TakeoverParts parts() {
-        return new TakeoverParts(
+    private FailoverParts parts() {
+        return new FailoverParts(
                 new Mounts(hosts.mounts(HOST)),
                 EmulatedShares.of(hosts, HOST),
                 new KnownRegistrations(Optional.empty(), hosts::now),

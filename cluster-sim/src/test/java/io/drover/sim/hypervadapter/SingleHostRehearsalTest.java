@@ -3,7 +3,7 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.cli.HostServices.SelfTestPart;
+import io.drover.cli.command.HostServices.SelfTestPart;
 import io.drover.hyperv.assumptions.Assumption;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.assumptions.AssumptionResult.Status;

@@ -20,7 +20,7 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.SendRecord;
 import io.drover.hypervisor.StorageRecord;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import java.io.IOException;
 import java.nio.file.Path;

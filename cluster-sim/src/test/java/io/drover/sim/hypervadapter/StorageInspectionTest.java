@@ -3,8 +3,8 @@ package io.drover.sim.hypervadapter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.HostManagement;
-import io.drover.model.Shares;
-import io.drover.model.StorageFacts;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.vm.Shares;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,8 +21,8 @@ class StorageInspectionTest {
 
     @Test
     void measuresTheStateFilesOfARunningVmAndItsCheckpoint(@TempDir Path folder) throws IOException {
-        try (TakeoverSite site = new TakeoverSite(folder)) {
-            TakeoverSite.Guest vm = site.run("web");
+        try (FailoverSite site = new FailoverSite(folder)) {
+            FailoverSite.Guest vm = site.run("web");
             vm.hands("HV1").checkpoint();
             HostManagement host = vm.agent("HV1").management();
             host.survey(false);

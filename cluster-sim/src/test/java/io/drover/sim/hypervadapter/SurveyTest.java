@@ -15,10 +15,10 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hyperv.wsman.WsmanSession;
-import io.drover.model.DiskSpec;
-import io.drover.model.HostedVm;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
+import io.drover.model.report.HostedVm;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.EmulatedHost;
@@ -51,7 +51,7 @@ class SurveyTest extends EstateFixture {
         assertThat(vm.networks()).containsExactly(EmulatedHosts.SWITCH);
         assertThat(vm.addresses()).hasSize(3).first().asString().startsWith("198.51.100.");
         assertThat(vm.devices()).isEmpty();
-        assertThat(vm.traits().ties()).isEmpty();
+        assertThat(vm.traits().mobilityLimits()).isEmpty();
         assertThat(lackOfHv2()).isEmpty();
         assertThat(management(site.one).windowsCluster()).isEmpty();
     }
@@ -93,12 +93,12 @@ class SurveyTest extends EstateFixture {
         "GPU_PARTITION, GPU_PARTITION",
         "SHARED_DISK, SHARED_DISK"
     })
-    void aDeviceThatRulesOutALiveMigrationIsATie(Fitting fitting, Tie tie) {
+    void aDeviceThatRulesOutALiveMigrationIsATie(Fitting fitting, MobilityLimit mobilityLimit) {
         hv1.equipment().setGpu(true);
         hv2.equipment().setGpu(true);
         running(fitting);
 
-        assertThat(surveyed(site.one).traits().ties()).containsExactly(tie);
+        assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(mobilityLimit);
         assertThat(objections()).containsExactly("UNSUPPORTED");
     }
 
@@ -110,7 +110,7 @@ class SurveyTest extends EstateFixture {
         }
         running(Fitting.GPU_PARTITION);
 
-        assertThat(surveyed(site.one).traits().ties()).isEmpty();
+        assertThat(surveyed(site.one).traits().mobilityLimits()).isEmpty();
         assertThat(lackOfHv2()).isEmpty();
         assertThat(objections()).isEmpty();
     }
@@ -162,7 +162,7 @@ class SurveyTest extends EstateFixture {
         assertThat(surveyed(site.one).disks()).singleElement().asString().contains(PLACE, ".avhdx");
         management(site.one).lookCloser();
 
-        assertThat(surveyed(site.one).traits().ties()).containsExactly(Tie.LOCAL_FILES);
+        assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(MobilityLimit.LOCAL_FILES);
         assertThat(smokeTest()).containsEntry("the parents of disks", "an open disk has one");
     }
 

@@ -56,24 +56,24 @@ final class CopyWatch implements AutoCloseable {
     private void watch() {
         try {
             while (!stop.await(EVERY.toMillis(), TimeUnit.MILLISECONDS)) {
-                look();
+                poll();
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
     }
 
-    private synchronized void look() {
+    private synchronized void poll() {
         for (String vm : vms) {
             for (LabNode node : lab.nodes()) {
                 for (Path log : logs(node.guests().resolve(vm))) {
-                    look(vm, log);
+                    poll(vm, log);
                 }
             }
         }
     }
 
-    private void look(String vm, Path log) {
+    private void poll(String vm, Path log) {
         long size = log.toFile().length();
         Long before = sizes.put(log, size);
         if (size <= (before == null ? 0 : before)) {

@@ -7,7 +7,7 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.qemu.QemuHypervisor;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.OperationRecord;

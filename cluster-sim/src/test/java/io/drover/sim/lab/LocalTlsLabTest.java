@@ -3,7 +3,7 @@ package io.drover.sim.lab;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -13,7 +13,7 @@ import io.drover.coordination.codec.RecordCodec;
 import io.drover.coordination.zookeeper.ClientSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsFolder;
 import io.drover.tls.TlsKeys;

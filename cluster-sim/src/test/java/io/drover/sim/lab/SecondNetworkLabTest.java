@@ -2,7 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseTerms;
+import io.drover.model.settings.LeaseTerms;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

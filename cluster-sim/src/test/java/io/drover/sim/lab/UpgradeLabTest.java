@@ -2,7 +2,7 @@ package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;

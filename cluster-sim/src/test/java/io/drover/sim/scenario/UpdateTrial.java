@@ -3,15 +3,15 @@ package io.drover.sim.scenario;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
-import io.drover.engine.maintenance.Chore;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FeatureLevel;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.NodeMode;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.Phase;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.ClusterPlan;
@@ -80,8 +80,8 @@ final class UpdateTrial {
         stage = new Stage(cluster);
         nodes = cluster.plan().nodes().stream().map(ClusterPlan.Node::id).toList();
         cluster.plan().vms().forEach(vm -> downtime.put(vm.spec().id(), Duration.ZERO));
-        cluster.updates().onCommand((host, chore) -> {
-            if (chore == Chore.REBOOT_COMMAND) {
+        cluster.updates().onCommand((host, task) -> {
+            if (task == MaintenanceTask.REBOOT_COMMAND) {
                 rebooting.put(host, cluster.machine(host).powerCycles());
             }
         });

@@ -1,14 +1,14 @@
 package io.drover.api.access;
 
 import io.drover.api.ProblemTrailer;
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.RefusalCode;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.CertificateStatus;

@@ -2,9 +2,9 @@ package io.drover.api.access;
 
 import io.drover.config.HostPort;
 import io.drover.config.PageConfig.Domain;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.model.text.Printable;
 import io.drover.tls.AccessRole;
 import io.drover.tls.ServerTrust;

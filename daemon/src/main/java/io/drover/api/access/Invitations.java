@@ -2,10 +2,10 @@ package io.drover.api.access;
 
 import io.drover.config.HostPort;
 import io.drover.config.ZooKeeperConfig.ServerAddress;
-import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.CreateJoinTokenRequest;

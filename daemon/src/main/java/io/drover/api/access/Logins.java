@@ -1,11 +1,11 @@
 package io.drover.api.access;
 
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.model.text.DurationText;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.CertificateLedger.Line;

@@ -1,8 +1,8 @@
 package io.drover.api.access;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsMode;
 import java.time.Duration;

@@ -1,6 +1,6 @@
 package io.drover.api.events;
 
-import io.drover.model.Event;
+import io.drover.model.event.Event;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Iterator;

@@ -1,11 +1,11 @@
 package io.drover.api.events;
 
-import io.drover.model.ErrorKind;
-import io.drover.model.Event;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.event.Event;
+import io.drover.model.event.Reason;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Instant;

@@ -5,16 +5,16 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
-import io.drover.model.Event;
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Topic;
+import io.drover.model.event.Event;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.event.Topic;
+import io.drover.model.problem.LegacyMessages;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
@@ -94,7 +94,7 @@ final class EventLine {
         String text = required(fields, "text");
         String kind = fields.get("kind");
         Reason told = kind == null
-                ? OlderSentences.event(severity, topic, subject, text)
+                ? LegacyMessages.event(severity, topic, subject, text)
                 : Reason.of(
                         severity, Labelled.find(EventKind.class, kind).orElse(EventKind.general(topic)), subject, text);
         return new Reason(

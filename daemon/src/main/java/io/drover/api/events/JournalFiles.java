@@ -1,6 +1,6 @@
 package io.drover.api.events;
 
-import io.drover.model.Event;
+import io.drover.model.event.Event;
 import io.drover.platform.files.SharedFiles;
 import java.io.BufferedReader;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.drover.api.history;
 
 import io.drover.model.Labelled;
-import io.drover.model.OutageCause;
+import io.drover.model.event.OutageCause;
 
 /**
  * Why a VM does not count as up.

@@ -6,7 +6,7 @@ import io.drover.api.events.EventFollower;
 import io.drover.api.events.EventJournal;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.model.NodeId;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.GetEventSegmentRequest;
 import io.drover.proto.v1.GetEventSegmentResponse;

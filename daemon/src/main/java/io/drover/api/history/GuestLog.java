@@ -1,9 +1,9 @@
 package io.drover.api.history;
 
-import io.drover.model.GuestPoll;
-import io.drover.model.GuestStatus;
-import io.drover.model.OutageCause;
 import io.drover.model.VmId;
+import io.drover.model.event.OutageCause;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.vm.GuestStatus;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.GuestRuns;

@@ -1,6 +1,6 @@
 package io.drover.api.history;
 
-import io.drover.model.GuestPoll;
+import io.drover.model.report.GuestPoll;
 import io.drover.platform.files.SharedFiles;
 import io.drover.proto.v1.GuestRun;
 import io.drover.proto.v1.GuestRuns;

@@ -4,9 +4,9 @@ import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.GuestPoll;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.report.NodeReport;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetEventSegmentRequest;
 import io.drover.proto.v1.GetEventSegmentResponse;
@@ -83,7 +83,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .toCompletableFuture()
                         .orTimeout(CALL.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
-                look(view);
+                poll(view);
             } else if (isVoter) {
                 cluster.coordinator().ifPresent(this::copyFrom);
             }
@@ -97,12 +97,12 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         guests.add(poll, bootedAt);
     }
 
-    private void look(ClusterView view) {
+    private void poll(ClusterView view) {
         Duration offset = Duration.between(clock.instant(), view.now());
         while (!answers.isEmpty()) {
             answers.remove().run();
         }
-        watcher.look(view, view.now()).ifPresent(watches::put);
+        watcher.poll(view, view.now()).ifPresent(watches::put);
         for (NodeId host : watcher.dueLogs()) {
             cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
         }

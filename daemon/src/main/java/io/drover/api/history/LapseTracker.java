@@ -2,11 +2,11 @@ package io.drover.api.history;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
-import io.drover.model.OutageCause;
-import io.drover.model.Phase;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.OutageCause;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Lapse;
 import java.time.Duration;
@@ -52,7 +52,7 @@ final class LapseTracker {
         }
     }
 
-    void look(VmRecord vm, ClusterView view, Instant now) {
+    void poll(VmRecord vm, ClusterView view, Instant now) {
         noteIntent(VmWork.intent(vm, view), now);
         Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
         Optional<OutageCause> lack = confirmation.isPresent() ? Optional.empty() : Optional.of(VmWork.lack(vm, view));

@@ -1,9 +1,9 @@
 package io.drover.api.history;
 
 import com.google.protobuf.Timestamp;
-import io.drover.model.GuestReport;
-import io.drover.model.NodeReport;
-import io.drover.model.ResourceReport;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.ResourceReport;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.LoadPoint;
 import io.drover.proto.v1.LoadSample;

@@ -1,7 +1,7 @@
 package io.drover.api.history;
 
-import io.drover.model.OutageCause;
 import io.drover.model.TimeOrder;
+import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GuestRun;
 import java.time.Duration;

@@ -5,8 +5,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
-import io.drover.model.OutageCause;
 import io.drover.model.VmId;
+import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRun;
@@ -46,7 +46,7 @@ public final class Watcher {
      *
      * @param now the time under which the view is recorded
      */
-    public Optional<Watch> look(ClusterView view, Instant now) {
+    public Optional<Watch> poll(ClusterView view, Instant now) {
         if (NodeStates.isSettling(view)) {
             return Optional.empty();
         }
@@ -65,7 +65,7 @@ public final class Watcher {
         followMembers(view);
         view.vms()
                 .values()
-                .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).look(vm, view, now));
+                .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).poll(vm, view, now));
         requestLogs(view, isFirst);
         watch.setUntil(Times.toProto(now)).addAllLapses(ended).addAllRuns(received);
         ended.clear();

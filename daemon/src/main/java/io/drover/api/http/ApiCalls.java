@@ -7,7 +7,7 @@ import com.sun.net.httpserver.HttpExchange;
 import io.drover.api.ProblemTrailer;
 import io.drover.api.json.JsonMessages;
 import io.drover.api.json.ProtoJson;
-import io.drover.model.RefusalCode;
+import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;

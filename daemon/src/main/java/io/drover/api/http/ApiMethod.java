@@ -64,7 +64,7 @@ record ApiMethod(String name, MethodDescriptor<Message, Message> grpc, AccessRol
     Message.Builder requestWithDefaults() {
         Message.Builder request = emptyRequest().toBuilder();
         if (request instanceof AddVmRequest.Builder add) {
-            SettingFields fields = new SettingFields(io.drover.model.VmSpec.SETTINGS, VmSpec.getDescriptor());
+            SettingFields fields = new SettingFields(io.drover.model.vm.VmSpec.SETTINGS, VmSpec.getDescriptor());
             Map<String, Object> values = fields.defaults();
             // Unless it is given, the cluster chooses the most that the VM can have.
             values.remove("care");

@@ -8,7 +8,7 @@ import io.drover.api.ProblemTrailer;
 import io.drover.api.access.CallRate;
 import io.drover.api.access.Logins;
 import io.drover.api.json.ProtoJson;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ProblemKind;
 import java.io.IOException;
 import java.time.Duration;
@@ -114,7 +114,7 @@ final class Entrance {
             setCookie(exchange, attempt.run(), logins.lifetime());
             return Page.json(200, "{}");
         } catch (RequestException e) {
-            int status = e.problem().kind() == io.drover.model.ErrorKind.REFUSED ? 403 : 503;
+            int status = e.problem().kind() == io.drover.model.problem.ErrorKind.REFUSED ? 403 : 503;
             return new Page(status, Page.JSON, ProtoJson.prettyBytes(ProblemTrailer.toProto(e.problem())));
         } catch (IOException e) {
             return diskFails();

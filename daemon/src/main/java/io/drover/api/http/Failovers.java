@@ -2,7 +2,7 @@ package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.drover.model.VmFailure;
+import io.drover.model.vm.VmFailure;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;

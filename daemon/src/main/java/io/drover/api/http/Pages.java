@@ -5,7 +5,7 @@ import io.grpc.Channel;
 
 /**
  * What the pages show. Called by the server's threads; at most two calls of {@link #metrics} and the JSON pages run
- * at a time. A {@link io.drover.model.RequestException} becomes an error 400 or 503; any other exception becomes
+ * at a time. A {@link io.drover.model.problem.RequestException} becomes an error 400 or 503; any other exception becomes
  * an error 500 and a line in the log.
  */
 public interface Pages {

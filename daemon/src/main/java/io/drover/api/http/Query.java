@@ -1,8 +1,8 @@
 package io.drover.api.http;
 
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

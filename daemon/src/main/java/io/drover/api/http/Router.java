@@ -4,7 +4,7 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import io.drover.api.access.CallRate;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ProblemKind;
 import java.io.IOException;
 import java.security.cert.CertificateException;
@@ -122,7 +122,7 @@ final class Router implements HttpHandler {
         try {
             return route.get().handler().answer(exchange, visitor);
         } catch (RequestException e) {
-            boolean isUsage = e.problem().kind() == io.drover.model.ErrorKind.USAGE;
+            boolean isUsage = e.problem().kind() == io.drover.model.problem.ErrorKind.USAGE;
             return refusal(
                     exchange,
                     isUsage ? 400 : 503,

@@ -1,8 +1,8 @@
 package io.drover.api.notify;
 
-import io.drover.model.EventKind;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.InstantSource;

@@ -1,7 +1,7 @@
 package io.drover.api.notify;
 
-import io.drover.model.Fault;
-import io.drover.model.FaultKind;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -43,7 +43,7 @@ final class FaultTracker {
      * @param isComplete whether a fault that is not seen is really gone
      * @param told the faults that the target takes to be present, by key
      */
-    News look(Instant now, Duration delay, List<Fault> seen, boolean isComplete, Map<String, Fault> told) {
+    News poll(Instant now, Duration delay, List<Fault> seen, boolean isComplete, Map<String, Fault> told) {
         Map<String, Fault> present = new LinkedHashMap<>();
         seen.forEach(fault -> present.put(fault.key(), fault));
         Map<String, Fault> differing = new LinkedHashMap<>(present);

@@ -1,7 +1,7 @@
 package io.drover.api.notify;
 
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
+import io.drover.model.problem.Fault;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;

@@ -3,14 +3,14 @@ package io.drover.api.notify;
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.model.BackOff;
-import io.drover.model.Cause;
-import io.drover.model.EventKind;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultKind;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -59,8 +59,8 @@ public final class Notifier {
     }
 
     private final Target target;
-    private final Courier courier;
-    private final ToldFaults told;
+    private final NotificationSender courier;
+    private final NotifiedFaults told;
     private final Surroundings agent;
     private final FaultTracker tracker;
     private final String entry;
@@ -70,7 +70,8 @@ public final class Notifier {
     private Instant notBefore = Instant.MIN;
 
     /** Creates a notifier that ignores changes that last less than {@code after}. */
-    public Notifier(Target target, Duration after, Courier courier, ToldFaults told, Surroundings agent) {
+    public Notifier(
+            Target target, Duration after, NotificationSender courier, NotifiedFaults told, Surroundings agent) {
         this.target = target;
         this.courier = courier;
         this.told = told;
@@ -82,9 +83,9 @@ public final class Notifier {
     }
 
     /** Looks at the cluster once, and sends what is due. */
-    public void look() {
+    public void poll() {
         if (!told.refresh(entry)) {
-            lookWithoutBoard();
+            pollWithoutBoard();
             return;
         }
         int before = rank;
@@ -100,7 +101,7 @@ public final class Notifier {
         }
     }
 
-    private void lookWithoutBoard() {
+    private void pollWithoutBoard() {
         if (told.agents().isEmpty()) {
             // The cluster is only being set up.
             return;
@@ -125,7 +126,7 @@ public final class Notifier {
         List<Fault> wanted = faults.stream()
                 .filter(fault -> fault.kind().isCritical() || !target.isCriticalOnly())
                 .toList();
-        return tracker.look(agent.now(), delay, wanted, isComplete, told.faults());
+        return tracker.poll(agent.now(), delay, wanted, isComplete, told.faults());
     }
 
     private void send(News news) {

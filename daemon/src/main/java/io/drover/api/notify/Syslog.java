@@ -2,7 +2,7 @@ package io.drover.api.notify;
 
 import io.drover.config.HostPort;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

@@ -2,8 +2,8 @@ package io.drover.api.notify;
 
 import io.drover.config.NotificationConfig;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
+import io.drover.model.operation.Operation;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.LinkedHashMap;

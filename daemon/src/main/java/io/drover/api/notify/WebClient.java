@@ -31,7 +31,7 @@ final class WebClient {
      * @throws IOException with a reason that names only the host, because the rest of a URL may be a secret
      */
     <T> HttpResponse<T> send(HttpRequest.Builder unsent, HttpResponse.BodyHandler<T> body) throws IOException {
-        HttpRequest request = unsent.timeout(Courier.STEP_TIMEOUT).build();
+        HttpRequest request = unsent.timeout(NotificationSender.STEP_TIMEOUT).build();
         if (client == null) {
             HttpClient.Builder builder =
                     HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).sslContext(trust.context());
@@ -40,7 +40,8 @@ final class WebClient {
             client = builder.build();
         }
         try {
-            return client.sendAsync(request, body).get(2 * Courier.STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
+            return client.sendAsync(request, body)
+                    .get(2 * NotificationSender.STEP_TIMEOUT.toSeconds(), TimeUnit.SECONDS);
         } catch (ExecutionException | TimeoutException | IllegalArgumentException e) {
             String way = proxy.map(each -> " through the proxy " + each).orElse("");
             throw new IOException(

@@ -4,7 +4,7 @@ import com.sun.jna.Native;
 import com.sun.jna.Platform;
 import com.sun.jna.platform.win32.Advapi32;
 import com.sun.jna.platform.win32.WinNT;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import java.io.IOException;
 import java.time.Instant;
 

@@ -1,6 +1,6 @@
 package io.drover.cli.client;
 
-import io.drover.model.RefusalCode;
+import io.drover.model.problem.RefusalCode;
 import io.drover.platform.remote.LostCalls;
 import io.drover.proto.v1.Problem;
 import io.drover.proto.v1.ProblemKind;

@@ -2,7 +2,7 @@ package io.drover.cli.client;
 
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.RefusalCode;
+import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;

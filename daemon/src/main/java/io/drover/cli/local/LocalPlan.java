@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.drover.model.ClusterSettings;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
 import java.io.IOException;

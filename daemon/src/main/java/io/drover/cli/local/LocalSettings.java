@@ -1,6 +1,6 @@
 package io.drover.cli.local;
 
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Words;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.LeaseState;

@@ -1,6 +1,6 @@
 package io.drover.cli.output;
 
-import io.drover.model.UnknownWait;
+import io.drover.model.problem.UnknownWait;
 import io.drover.model.text.Printable;
 import io.drover.proto.v1.FailoverAdvice;
 import io.drover.proto.v1.FailoverEstimate;

@@ -1,8 +1,8 @@
 package io.drover.cli.output;
 
 import io.drover.model.Labelled;
-import io.drover.model.ReplicationHealth;
 import io.drover.model.text.NameOrder;
+import io.drover.model.vm.ReplicationHealth;
 import io.drover.proto.v1.ReplicationFinding;
 import io.drover.proto.v1.ReplicationStatus;
 import io.drover.proto.v1.VmStatus;

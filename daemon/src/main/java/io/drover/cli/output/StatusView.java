@@ -1,10 +1,10 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.ProtocolMessageEnum;
-import io.drover.model.Fault;
-import io.drover.model.FaultGroup;
-import io.drover.model.FaultKind;
-import io.drover.model.FaultTitles;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultGroup;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultTitles;
 import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.FaultMessages;

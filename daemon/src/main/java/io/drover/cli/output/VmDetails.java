@@ -1,6 +1,6 @@
 package io.drover.cli.output;
 
-import static io.drover.model.VmSpec.SETTINGS;
+import static io.drover.model.vm.VmSpec.SETTINGS;
 
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.VmHosts;

@@ -1,8 +1,8 @@
 package io.drover.cli.shell;
 
 import io.drover.model.Labelled;
-import io.drover.model.OlderSentences;
-import io.drover.model.RefusalCode;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.model.problem.RefusalCode;
 import io.drover.proto.v1.Problem;
 import java.util.List;
 
@@ -41,7 +41,7 @@ public final class CommandException extends RuntimeException {
     /** Wraps a problem reported by an agent. */
     public static CommandException of(Problem problem) {
         RefusalCode refusal = problem.getCode().isEmpty()
-                ? OlderSentences.refusal(problem.getWhat(), problem.getWhy())
+                ? LegacyMessages.refusal(problem.getWhat(), problem.getWhy())
                 : Labelled.find(RefusalCode.class, problem.getCode()).orElse(RefusalCode.OTHER);
         return new CommandException(
                 ExitCode.of(problem.getKind()),

@@ -1,8 +1,8 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.MachineSpec;
 import io.drover.model.text.Words;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MachineSpec;
 import io.drover.proto.v1.Disk;
 
 /** Converts a VM's disks and machine to and from protobuf. */

@@ -1,35 +1,35 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.AffinityRule;
-import io.drover.model.AssignmentRole;
-import io.drover.model.Care;
-import io.drover.model.DesiredState;
-import io.drover.model.DiskAccess;
-import io.drover.model.DrainStatus;
-import io.drover.model.ErrorKind;
-import io.drover.model.FailbackMode;
-import io.drover.model.FencingState;
-import io.drover.model.GuestState;
-import io.drover.model.HandleAccess;
-import io.drover.model.HealthLevel;
-import io.drover.model.LeaseState;
-import io.drover.model.MoveKind;
-import io.drover.model.Need;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeState;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationState;
-import io.drover.model.OtherCopy;
-import io.drover.model.OutsideAct;
-import io.drover.model.Priority;
-import io.drover.model.Purpose;
-import io.drover.model.RuleScope;
-import io.drover.model.Severity;
-import io.drover.model.ShareReach;
-import io.drover.model.StepState;
-import io.drover.model.Tie;
-import io.drover.model.Vitals;
-import io.drover.model.VmState;
+import io.drover.model.event.Severity;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.report.ShareReach;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.vm.AssignmentRole;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmState;
 import io.drover.platform.messages.EnumMapping;
 import io.drover.proto.v1.VmPriority;
 
@@ -64,10 +64,10 @@ public final class Enums {
     public static final EnumMapping<MoveKind, io.drover.proto.v1.MoveKind> MOVE_KIND =
             new EnumMapping<>(MoveKind.class, io.drover.proto.v1.MoveKind.class);
 
-    public static final EnumMapping<Care, io.drover.proto.v1.Care> CARE =
-            new EnumMapping<>(Care.class, io.drover.proto.v1.Care.class);
-    public static final EnumMapping<Tie, io.drover.proto.v1.Tie> TIE =
-            new EnumMapping<>(Tie.class, io.drover.proto.v1.Tie.class);
+    public static final EnumMapping<ProtectionLevel, io.drover.proto.v1.Care> CARE =
+            new EnumMapping<>(ProtectionLevel.class, io.drover.proto.v1.Care.class);
+    public static final EnumMapping<MobilityLimit, io.drover.proto.v1.Tie> TIE =
+            new EnumMapping<>(MobilityLimit.class, io.drover.proto.v1.Tie.class);
     public static final EnumMapping<Need.Kind, io.drover.proto.v1.NeedKind> NEED_KIND =
             new EnumMapping<>(Need.Kind.class, io.drover.proto.v1.NeedKind.class);
     public static final EnumMapping<OtherCopy.State, io.drover.proto.v1.OtherCopyState> OTHER_COPY =

@@ -1,9 +1,9 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.FailoverFacts;
-import io.drover.model.HandleAccess;
-import io.drover.model.StorageFacts;
-import io.drover.model.StorageFacts.ShareFacts;
+import io.drover.model.report.FailoverFacts;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.StorageFacts.ShareFacts;
 import io.drover.platform.messages.Times;
 import java.util.HashMap;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.FoundVm;
-import io.drover.model.GuestState;
-import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
-import io.drover.model.VmState;
-import io.drover.model.WindowsRole;
+import io.drover.model.report.FoundVm;
+import io.drover.model.report.HostedVm;
 import io.drover.model.text.Printable;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmState;
+import io.drover.model.windows.WindowsRole;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.Manager;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.Assignment;
-import io.drover.model.Assignments;
-import io.drover.model.HostFault;
-import io.drover.model.LiveNode;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.PowerCycle;
-import io.drover.model.ProbeStatus;
-import io.drover.model.UnmanagedGuests;
 import io.drover.model.VmId;
+import io.drover.model.node.HostFault;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerCycle;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.node.UnmanagedGuests;
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.Assignments;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.LiveRecord;

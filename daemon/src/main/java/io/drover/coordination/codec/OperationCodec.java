@@ -1,12 +1,12 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.MigrationFigures;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
-import io.drover.model.Purpose;
-import io.drover.model.StepPage;
 import io.drover.model.VmId;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepPage;
 import io.drover.platform.messages.DrainPolicyCodec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.OperationRecord;

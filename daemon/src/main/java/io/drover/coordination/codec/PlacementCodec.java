@@ -1,8 +1,8 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.settings.Rack;
+import io.drover.model.settings.Racks;
 import io.drover.platform.messages.SettingFields;
 import java.util.List;
 

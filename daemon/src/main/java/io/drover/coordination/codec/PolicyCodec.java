@@ -1,18 +1,18 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.AffinityRule;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.HealthLevel;
-import io.drover.model.LeaseTerms;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
-import io.drover.model.RenewalNote;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.VoterPath;
-import io.drover.model.VoterSet;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.VoterPath;
+import io.drover.model.node.VoterSet;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FailoverPolicyBuilder;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.RuleScope;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Provenance;
@@ -82,7 +82,7 @@ public final class PolicyCodec {
         boolean isCurrent =
                 message.hasDisarming() && message.getDisarming().getReason().equals(message.getDisarmReason());
         boolean isSafeMode =
-                isCurrent ? message.getDisarming().getSafeMode() : OlderSentences.isSafeMode(message.getDisarmReason());
+                isCurrent ? message.getDisarming().getSafeMode() : LegacyMessages.isSafeMode(message.getDisarmReason());
         return isSafeMode ? FailoverPolicy.Mode.SAFE_MODE : FailoverPolicy.Mode.DISARMED;
     }
 

@@ -1,9 +1,9 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.Labelled;
-import io.drover.model.Replication;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ReplicationState;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationReport;
 import java.util.Optional;

@@ -1,14 +1,14 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.ClusterSettingsBuilder;
-import io.drover.model.FeatureLevel;
-import io.drover.model.ForcedQuorum;
-import io.drover.model.HealthPolicy;
-import io.drover.model.MaintenanceLead;
-import io.drover.model.MaintenancePolicy;
 import io.drover.model.NodeId;
-import io.drover.model.UpdateHistory;
+import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.model.maintenance.UpdateHistory;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.ClusterSettingsBuilder;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.ForcedQuorum;
+import io.drover.model.settings.HealthPolicy;
+import io.drover.model.settings.MaintenancePolicy;
 import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.UpdateHistoryCodec;

@@ -1,8 +1,8 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.OperationId;
-import io.drover.model.StorageMove;
-import io.drover.model.StoragePlan;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.StoragePlan;
 import io.drover.proto.v1.DiskPlace;
 import java.util.SortedMap;
 import java.util.TreeMap;

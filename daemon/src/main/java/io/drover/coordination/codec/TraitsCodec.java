@@ -1,16 +1,16 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.CopyReport;
-import io.drover.model.DiskAccess;
-import io.drover.model.FailoverFacts;
-import io.drover.model.HostAbilities;
 import io.drover.model.Labelled;
-import io.drover.model.LocalFolder;
-import io.drover.model.Need;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ShareReach;
 import io.drover.model.VmId;
-import io.drover.model.VmTraits;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.FailoverFacts;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.report.ShareReach;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmTraits;
 import io.drover.platform.messages.Times;
 import java.util.Collection;
 import java.util.EnumMap;
@@ -33,7 +33,7 @@ public final class TraitsCodec {
                 .setHost(traits.host())
                 .setStartupMemory(traits.startupMemory())
                 .setLocalBytes(traits.localBytes());
-        traits.ties().forEach(tie -> message.addTies(Enums.TIE.toProto(tie)));
+        traits.mobilityLimits().forEach(mobilityLimit -> message.addTies(Enums.TIE.toProto(mobilityLimit)));
         traits.needs().forEach(need -> message.addNeeds(toProto(need.kind(), need.anyOf())));
         return message.build();
     }

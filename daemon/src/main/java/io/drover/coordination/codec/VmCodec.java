@@ -1,24 +1,24 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.Care;
-import io.drover.model.DesiredState;
-import io.drover.model.GiveUp;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.OtherCopy;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.SavedState;
-import io.drover.model.SavedState.Saver;
-import io.drover.model.StopRequest;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
-import io.drover.model.VmTraits;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GiveUp;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.SavedState;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
+import io.drover.model.vm.VmTraits;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignedPhase;
@@ -160,7 +160,7 @@ public final class VmCodec {
         spec.disks().forEach(disk -> message.addDisks(DeviceCodec.toProto(disk)));
         spec.machine().ifPresent(machine -> message.setMachine(DeviceCodec.toProto(machine)));
         // Older agents refuse a request with a field that they do not know, and the usual values need none.
-        if (spec.care() == Care.PROTECTED) {
+        if (spec.care() == ProtectionLevel.PROTECTED) {
             message.clearCare();
         }
         if (spec.isCareProvisional()) {

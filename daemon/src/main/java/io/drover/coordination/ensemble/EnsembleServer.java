@@ -143,7 +143,7 @@ public final class EnsembleServer {
 
     /** A leader ignores the servers that elect without it, so it would never hear that they were forced. */
     private static void watchForLaterEra(QuorumPeer member, EnsembleForcing forcing) {
-        Runnable look = () -> {
+        Runnable poll = () -> {
             Leader leader = member.leader;
             try {
                 if (leader != null
@@ -162,7 +162,7 @@ public final class EnsembleServer {
                     thread.setDaemon(true);
                     return thread;
                 })
-                .scheduleWithFixedDelay(look, 1, 1, TimeUnit.SECONDS);
+                .scheduleWithFixedDelay(poll, 1, 1, TimeUnit.SECONDS);
     }
 
     private static void exitOnDiskError(IOException error) {

@@ -57,11 +57,11 @@ final class CommitRecovery {
         CommitRecovery settlement = new CommitRecovery(client, layout, writes, writeId, sentIn, limit);
         client.endWithConnection(settlement.verdict);
         var timer = client.thread().schedule(limit, () -> settlement.verdict.complete(Fate.UNKNOWN));
-        settlement.look();
+        settlement.poll();
         return settlement.verdict.whenComplete((found, error) -> timer.cancel(false));
     }
 
-    private void look() {
+    private void poll() {
         if (verdict.isDone()) {
             return;
         }
@@ -81,7 +81,7 @@ final class CommitRecovery {
                     } else if (System.nanoTime() - deadlineNanos >= 0) {
                         verdict.complete(Fate.UNKNOWN);
                     } else {
-                        client.thread().later(PAUSE, this::look);
+                        client.thread().later(PAUSE, this::poll);
                     }
                 });
     }

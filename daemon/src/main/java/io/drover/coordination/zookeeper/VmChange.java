@@ -6,7 +6,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.coordination.Transaction;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Takeover;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -31,7 +31,7 @@ final class ActionResults {
     private final GuestPolls polls;
     private final Actions actions;
     private final StartObstacles obstacles;
-    private final Takeovers takeovers;
+    private final DefinitionImports imports;
     private final SavedStates savedStates;
 
     ActionResults(
@@ -41,14 +41,14 @@ final class ActionResults {
             GuestPolls polls,
             Actions actions,
             StartObstacles obstacles,
-            Takeovers takeovers) {
+            DefinitionImports imports) {
         this.core = core;
         this.recoveries = recoveries;
         this.reads = reads;
         this.polls = polls;
         this.actions = actions;
         this.obstacles = obstacles;
-        this.takeovers = takeovers;
+        this.imports = imports;
         this.savedStates = new SavedStates(core);
     }
 
@@ -69,7 +69,7 @@ final class ActionResults {
             // The next poll finds no change, so it would not end the hold.
             vm.suspension.pauseEnded();
         }
-        vm.stay().trouble = "";
+        vm.ownership().trouble = "";
         vm.startWait.end();
         vm.retries.callSucceeded();
         if (call.kind() == GuestCall.Kind.HAND_OVER) {
@@ -83,12 +83,12 @@ final class ActionResults {
     }
 
     /** A start may still wait for its storage after this, so that wait goes on. */
-    void takenOver(TrackedVm vm, long id, Takeover.Result result) {
+    void takenOver(TrackedVm vm, long id, DefinitionImport.Result result) {
         PendingCall pending = ended(vm, id);
         if (pending != null && pending.call().kind() == GuestCall.Kind.LOCATE) {
             LostDefinitions.located(vm, result.definition());
         } else if (pending != null) {
-            takeovers.done(vm, result);
+            imports.done(vm, result);
         }
     }
 
@@ -106,18 +106,18 @@ final class ActionResults {
         PendingCall pending = vm.pending.endCall(id);
         core.touch(vm);
         core.changed(vm);
-        polls.look();
+        polls.poll();
         if (pending == null) {
             return null;
         }
         if (pending.call().isRecovery()) {
             reads.read(vm);
         } else if (pending.call().kind() == GuestCall.Kind.START) {
-            vm.stay().copy = null;
+            vm.ownership().copy = null;
         } else if (pending.call().isRetirement()) {
             vm.retirement.tried(core.now);
         } else if (pending.call().kind() == GuestCall.Kind.LOCATE) {
-            vm.stay().searches.tried(core.now);
+            vm.ownership().searches.tried(core.now);
         }
         return pending;
     }
@@ -173,8 +173,8 @@ final class ActionResults {
                 || isHandOver
                 || call.kind() == GuestCall.Kind.DISCARD_SAVED_STATE
                 || kind == FailureKind.SAVED_STATE_UNUSABLE;
-        boolean isNews = !isRepeated || !vm.stay().trouble.equals(text);
-        vm.stay().trouble = text;
+        boolean isNews = !isRepeated || !vm.ownership().trouble.equals(text);
+        vm.ownership().trouble = text;
         if (isNews) {
             tellFailure(vm, call, why);
         }
@@ -190,7 +190,7 @@ final class ActionResults {
         vm.memory = vm.memory.withNotBefore(core.in(pause));
         if (call.isStart()) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
-            vm.stay().startRetry.failed(kind, core.now);
+            vm.ownership().startRetry.failed(kind, core.now);
             boolean isRefused = kind == FailureKind.SAVED_STATE_UNUSABLE
                     && call.kind() == GuestCall.Kind.RESTORE
                     && savedStates.areRecorded();

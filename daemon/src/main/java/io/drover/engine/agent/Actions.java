@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /** Issues actions: one write and one hypervisor call at a time per VM. */
@@ -32,13 +32,14 @@ final class Actions {
         Optional<VmRecord> record = Optional.ofNullable(vm.record()).map(SeenVm::record);
         switch (call.kind()) {
             case RESUME ->
-                vm.stay().isResumedToShutDown =
+                vm.ownership().isResumedToShutDown =
                         record.filter(Duties::isToBeShutDown).isPresent();
             case TRY_DISKS -> vm.retries.triesDisks(core.now);
             case RESET -> vm.reset.begin();
             case SAVE, SAVE_FOR_LEASE -> vm.suspension.saveRequestedAt(core.now);
             case HAND_OVER -> vm.handOver.begins(core.now);
-            case TAKE_OVER -> vm.stay().askedTakeover = call.takeover().orElseThrow();
+            case COPY_DEFINITION ->
+                vm.ownership().requestedImport = call.definitionImport().orElseThrow();
             default -> {}
         }
         long id = core.nextId();

@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClosedHandles;
+import io.drover.model.report.ClosedHandles;
 import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 

@@ -1,13 +1,13 @@
 package io.drover.engine.agent;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.ProtectedGuests.Entry;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests.Entry;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -109,7 +109,7 @@ final class ClusteredGuests {
     Optional<Duty> duty(TrackedVm vm, SeenVm seen, boolean isHeld) {
         VmRecord record = seen.record();
         if (isOneOfSeveral(vm, record)) {
-            vm.stay().trouble =
+            vm.ownership().trouble =
                     "several VMs have this name; remove it from the cluster, and add it with --hypervisor-id";
             return Optional.of(new Duty.LeaveAlone());
         }

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 
 /**
  * Keeps an owner from starting a VM whose place a replica or restored copy has taken. The record usually says so. But

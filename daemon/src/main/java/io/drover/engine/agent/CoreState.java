@@ -1,17 +1,17 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -179,12 +179,12 @@ final class CoreState {
 
     /** Marks all earlier observations of the guest as stale. */
     void touch(TrackedVm vm) {
-        vm.sight.outdate(lastId);
+        vm.pollFreshness.outdate(lastId);
     }
 
     /** Returns whether the guest has not been observed since it was last touched. */
     boolean isBlind(TrackedVm vm) {
-        return !vm.sight.trustsPoll(lastLook);
+        return !vm.pollFreshness.trustsPoll(lastLook);
     }
 
     /** Returns whether the record places the VM on this incarnation. */

@@ -1,23 +1,23 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ByteCount;
-import io.drover.model.Care;
-import io.drover.model.ClusterSettings;
-import io.drover.model.DefinitionPath;
-import io.drover.model.DiskSpec;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
-import io.drover.model.HostedVm;
-import io.drover.model.Shares;
-import io.drover.model.StoragePlan;
-import io.drover.model.Tie;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
-import io.drover.model.VmTraits;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.HostedVm;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.Words;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
+import io.drover.model.vm.VmTraits;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -79,16 +79,19 @@ public final class Descriptions {
         List<DiskSpec> disks =
                 host.localFolder().map(folder -> folder.localDisks(vm)).orElse(List.of());
         boolean hasLocalDefinition = host.localFolder().isPresent()
-                && vm.traits().ties().contains(Tie.LOCAL_FILES)
+                && vm.traits().mobilityLimits().contains(MobilityLimit.LOCAL_FILES)
                 && !Shares.isShared(vm.definition());
         if ((disks.isEmpty() && !hasLocalDefinition) || vm.disks().size() > StoragePlan.DISKS_MAX) {
             return vm;
         }
-        List<Tie> ties = new ArrayList<>(vm.traits().ties());
-        ties.add(Tie.LOCAL_FILES);
+        List<MobilityLimit> mobilityLimits = new ArrayList<>(vm.traits().mobilityLimits());
+        mobilityLimits.add(MobilityLimit.LOCAL_FILES);
         long bytes = Math.max(1, disks.stream().mapToLong(DiskSpec::size).sum());
         return vm.withUnleased(true)
-                .withTraits(vm.traits().withHost(host.computer()).withTies(ties).withLocalBytes(bytes));
+                .withTraits(vm.traits()
+                        .withHost(host.computer())
+                        .withMobilityLimits(mobilityLimits)
+                        .withLocalBytes(bytes));
     }
 
     private static VmSpec described(VmSpec known, GuestStatus guest, HostedVm definition) {
@@ -96,7 +99,7 @@ public final class Descriptions {
                 .disks(definition.disks())
                 .networks(definition.networks())
                 .traits(definition.traits())
-                .isUnleased(known.isUnleased() || definition.traits().bestCare() != Care.PROTECTED);
+                .isUnleased(known.isUnleased() || definition.traits().bestCare() != ProtectionLevel.PROTECTED);
         long memory = guest.memory() > 0 ? guest.memory() : definition.memory();
         boolean isNearEnough = guest.memory() > 0
                 && definition.traits().startupMemory() > 0
@@ -112,7 +115,8 @@ public final class Descriptions {
         if (after.degree() != before.degree()) {
             return after.traits()
                     .pin()
-                    .map(tie -> "is only " + Words.of(after.degree()) + " now, because " + tie.text())
+                    .map(mobilityLimit ->
+                            "is only " + Words.of(after.degree()) + " now, because " + mobilityLimit.text())
                     .orElse("can be " + Words.of(after.degree()) + " again");
         }
         boolean isStatic = after.traits().startupMemory() == 0;

@@ -1,16 +1,16 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

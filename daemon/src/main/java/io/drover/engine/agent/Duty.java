@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.EventKind;
-import io.drover.model.Phase;
-import io.drover.model.StorageMove;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.VmRecord;
 
 /**
  * An agent's next action for a VM. A write is a compare-and-set against the record it was derived from. A hypervisor

@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 
 /** Turns a duty into an action, once the lease and the age of the record allow it. */
 final class DutyDispatch {

@@ -5,11 +5,11 @@ import static io.drover.engine.agent.Precondition.LEASE_AND_SECOND_READ;
 import static io.drover.engine.agent.Precondition.NONE;
 import static io.drover.engine.agent.Precondition.SECOND_READ;
 
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.Takeover;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -20,7 +20,7 @@ import java.util.Optional;
  * @param success the event to report if the call succeeds, worded to follow the VM's name; empty for none
  * @param grace how long the guest has to shut down; zero for all kinds but {@link Kind#SHUT_DOWN}
  * @param grounds the justification, for a call that turns off or removes a guest
- * @param takeover the request, for {@link Kind#TAKE_OVER}
+ * @param definitionImport the request, for {@link Kind#COPY_DEFINITION}
  * @param target the new owner, for {@link Kind#HAND_OVER}
  */
 public record GuestCall(
@@ -28,7 +28,7 @@ public record GuestCall(
         String success,
         Duration grace,
         Optional<Grounds> grounds,
-        Optional<Takeover> takeover,
+        Optional<DefinitionImport> definitionImport,
         Optional<NodeId> target)
         implements Duty {
     /** Each kind declares its precondition, and how success and failure are reported. */
@@ -67,7 +67,7 @@ public record GuestCall(
         HAND_OVER(SECOND_READ, "", "has a registration that could not be handed over"),
 
         /** Copies the definition of a VM that is not registered here, as the first step of its start. */
-        TAKE_OVER(LEASE, "", "could not be started"),
+        COPY_DEFINITION(LEASE, "", "could not be started"),
         /** Removes this host's registration of an earlier definition, if that is safe. */
         RETIRE(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
         /** The same for a VM that no other host starts, although it may never have run from its new definition. */
@@ -116,9 +116,9 @@ public record GuestCall(
         return new GuestCall(kind, kind.success, grace, Optional.of(grounds), Optional.empty(), Optional.empty());
     }
 
-    static GuestCall takeOver(Takeover request) {
+    static GuestCall copyDefinition(DefinitionImport request) {
         return new GuestCall(
-                Kind.TAKE_OVER, "", Duration.ZERO, Optional.empty(), Optional.of(request), Optional.empty());
+                Kind.COPY_DEFINITION, "", Duration.ZERO, Optional.empty(), Optional.of(request), Optional.empty());
     }
 
     static GuestCall handOver(NodeId target) {
@@ -127,7 +127,7 @@ public record GuestCall(
     }
 
     GuestCall reportedAs(String text) {
-        return new GuestCall(kind, text, grace, grounds, takeover, target);
+        return new GuestCall(kind, text, grace, grounds, definitionImport, target);
     }
 
     @Override
@@ -187,7 +187,7 @@ public record GuestCall(
 
     /** Returns whether this call is a step in starting the guest from its disks or its saved memory. */
     boolean isStart() {
-        return kind == Kind.START || kind == Kind.RESTORE || kind == Kind.TAKE_OVER;
+        return kind == Kind.START || kind == Kind.RESTORE || kind == Kind.COPY_DEFINITION;
     }
 
     /** Returns whether this call stops the guest because of its record. */

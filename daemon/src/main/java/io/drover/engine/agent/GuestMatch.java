@@ -1,14 +1,14 @@
 package io.drover.engine.agent;
 
-import io.drover.model.CopyReport;
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.OtherCopy;
-import io.drover.model.OutsideAct;
-import io.drover.model.ReplicationRole;
-import io.drover.model.VmRecord;
+import io.drover.model.report.CopyReport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
@@ -33,7 +33,7 @@ final class GuestPolls {
         this.reads = reads;
     }
 
-    void look() {
+    void poll() {
         if (polling.want()) {
             begin();
         }
@@ -42,14 +42,14 @@ final class GuestPolls {
     /** Applies the coordinator's word on which guest each name means. */
     void named(Map<VmId, String> identifiers) {
         if (naming.tell(identifiers)) {
-            look();
+            poll();
         }
     }
 
     private void begin() {
         long id = core.nextId();
         polling.begin(id, core.now);
-        core.decide(new NodeDecision.Look(id));
+        core.decide(new NodeDecision.Poll(id));
     }
 
     void answered(long id, List<GuestStatus> guests) {
@@ -84,10 +84,10 @@ final class GuestPolls {
         Map<VmId, List<GuestStatus>> found = naming.sorted(guests);
         for (TrackedVm vm : core.vms.values()) {
             // An observation made before a call ended says nothing about the state after it.
-            if (vm.pending.isCalling() || !vm.sight.trustsPoll(id)) {
+            if (vm.pending.isCalling() || !vm.pollFreshness.trustsPoll(id)) {
                 continue;
             }
-            boolean wasBlind = vm.sight.state() != Sight.State.CURRENT;
+            boolean wasBlind = vm.pollFreshness.state() != PollFreshness.State.CURRENT;
             GuestStatus before = vm.guest();
             if (vm.identity.see(found.getOrDefault(vm.id, List.of()))) {
                 core.tell(
@@ -108,7 +108,7 @@ final class GuestPolls {
                 reads.read(vm);
             }
             noteUnexplainedPause(vm, !isSame);
-            vm.sight.polled();
+            vm.pollFreshness.polled();
             if (isFirst || wasBlind || !isSame || vm.isEvaluatedAtEachPoll) {
                 core.changed(vm);
             }
@@ -127,7 +127,7 @@ final class GuestPolls {
             vm.suspension.pausedByUntracedCall();
             // The next agent process will find saved state, and must not attribute this pause to an operator.
             core.markHold();
-        } else if (vm.is(GuestState.PAUSED) && vm.sight.state() == Sight.State.AFTER_MIGRATION) {
+        } else if (vm.is(GuestState.PAUSED) && vm.pollFreshness.state() == PollFreshness.State.AFTER_MIGRATION) {
             core.pausedByMigration(vm);
         }
     }

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClosedHandles;
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -44,7 +44,7 @@ final class HandleClosing {
 
     /** Notes the coordinator's confirmation that the VM's former host is still fenced. */
     void confirmed(TrackedVm vm) {
-        ClosingAttempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.ownership().closing;
         attempts.confirmedUntil = core.in(CONFIRMED_FOR);
         if (attempts.startBy != null || vm.startWait.isWaiting()) {
             closeIfDue(vm);
@@ -53,7 +53,7 @@ final class HandleClosing {
 
     /** Returns whether a start may open the VM's files now. If not, the VM is evaluated again when it may. */
     boolean mayOpen(TrackedVm vm, VmRecord record) {
-        ClosingAttempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.ownership().closing;
         if (attempts.isStartReleased || !closesFirst(record)) {
             return true;
         }
@@ -83,7 +83,7 @@ final class HandleClosing {
     }
 
     private void closeIfDue(TrackedVm vm) {
-        ClosingAttempts attempts = vm.stay().closing;
+        ClosingAttempts attempts = vm.ownership().closing;
         if (mayClose(vm) && !calls.containsKey(vm.id) && !core.now.isBefore(attempts.nextAt)) {
             boolean overSmb = core.settings.failover().closeHandles();
             actions.call(
@@ -105,7 +105,7 @@ final class HandleClosing {
     }
 
     boolean isConfirmed(TrackedVm vm) {
-        return core.now.isBefore(vm.stay().closing.confirmedUntil);
+        return core.now.isBefore(vm.ownership().closing.confirmedUntil);
     }
 
     /** Cancels a call that has lost its justification. The former host may be back, and may even get the VM again. */
@@ -114,7 +114,7 @@ final class HandleClosing {
         if (call == null) {
             return;
         }
-        if (call.attempts() == vm.stay().closing && mayClose(vm)) {
+        if (call.attempts() == vm.ownership().closing && mayClose(vm)) {
             vm.evaluateBy(call.attempts().confirmedUntil);
         } else {
             calls.remove(vm.id);
@@ -150,7 +150,7 @@ final class HandleClosing {
 
     /** Says why this node has not freed the files of a VM that waits for them. */
     String whyStillOpen(TrackedVm vm) {
-        ClosedHandles last = vm.stay().closing.last;
+        ClosedHandles last = vm.ownership().closing.last;
         if (last != null && !last.obstacle().isEmpty()) {
             return last.obstacle();
         }

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.OutsideAct;
-import io.drover.model.OutsideAct.Kind;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.OutsideAct.Kind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.Assignment;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.Phase;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.LeaseState;
 import io.drover.model.TimeOrder;
+import io.drover.model.node.LeaseState;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -135,8 +135,8 @@ final class LeaseHold {
     }
 
     /** Returns whether a poll can justify clearing the mark: it began with the mark set and the lease held. */
-    boolean canJudgeMark(long look, Instant now) {
-        return isMarked && isHeld() && look > marksFrom && !now.isBefore(markStaysUntil);
+    boolean canJudgeMark(long poll, Instant now) {
+        return isMarked && isHeld() && poll > marksFrom && !now.isBefore(markStaysUntil);
     }
 
     /**

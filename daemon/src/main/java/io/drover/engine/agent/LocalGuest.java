@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
 import io.drover.model.OperationId;
+import io.drover.model.vm.GuestState;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.CopyReport;
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestStatus;
-import io.drover.model.VmRecord;
+import io.drover.model.report.CopyReport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.DefinitionPath;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.Shares;
-import io.drover.model.VmRecord;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /**
@@ -23,23 +23,23 @@ final class LostDefinitions {
     /** Returns the search for the definition or the write of its result, or empty if the usual rules apply. */
     Optional<Duty> duty(TrackedVm vm, SeenVm seen) {
         if (!isInDoubt(vm, seen)) {
-            vm.stay().foundDefinition = "";
+            vm.ownership().foundDefinition = "";
             return Optional.empty();
         }
         VmRecord record = seen.record();
         String recorded = record.spec().definition();
-        String found = vm.stay().foundDefinition;
-        if (!found.isEmpty() && vm.stay().searchedDefinition.equals(recorded)) {
+        String found = vm.ownership().foundDefinition;
+        if (!found.isEmpty() && vm.ownership().searchedDefinition.equals(recorded)) {
             // An owner's registration is now stale, so the VM has to be placed again.
             VmRecord released = core.isPlacedHere(seen) ? record.stopped(core.self) : record;
             return Optional.of(new Duty.Store(
                     released.withSpec(record.spec().withDefinition(found)),
                     "uses the definition " + found + ", because " + recorded + " no longer exists"));
-        } else if (core.now.isBefore(vm.stay().searches.dueAt())) {
+        } else if (core.now.isBefore(vm.ownership().searches.dueAt())) {
             return Optional.empty();
         }
-        vm.stay().searchedDefinition = recorded;
-        vm.stay().foundDefinition = "";
+        vm.ownership().searchedDefinition = recorded;
+        vm.ownership().foundDefinition = "";
         return Optional.of(GuestCall.of(GuestCall.Kind.LOCATE));
     }
 
@@ -50,7 +50,7 @@ final class LostDefinitions {
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean hasFailedToStart = isLastOwner
                 ? record.failed()
-                : core.isPlacedHere(seen) && !vm.stay().trouble.isEmpty();
+                : core.isPlacedHere(seen) && !vm.ownership().trouble.isEmpty();
         return ((isLastOwner && vm.identity.hasRetired()) || (isRegistered && hasFailedToStart))
                 && core.copiesDefinitions()
                 && core.lease.mayBegin()
@@ -62,6 +62,7 @@ final class LostDefinitions {
 
     /** Notes the result of a search. */
     static void located(TrackedVm vm, String definition) {
-        vm.stay().foundDefinition = definition.equalsIgnoreCase(vm.stay().searchedDefinition) ? "" : definition;
+        vm.ownership().foundDefinition =
+                definition.equalsIgnoreCase(vm.ownership().searchedDefinition) ? "" : definition;
     }
 }

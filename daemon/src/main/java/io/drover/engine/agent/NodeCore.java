@@ -1,20 +1,20 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.CopyReport;
-import io.drover.model.FencingState;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.GuestWait;
-import io.drover.model.HostAbilities;
-import io.drover.model.LeaseState;
-import io.drover.model.LocalFolder;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.ReadySign;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.GuestWait;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -65,8 +65,8 @@ public final class NodeCore {
     private final StartQueue starts;
     private final Surveys surveys;
     private final HandleClosing closing;
-    private final Takeovers takeovers;
-    private final AilingGuests ailing;
+    private final DefinitionImports imports;
+    private final UnhealthyGuests ailing;
     private Instant wakeAt = Instant.MAX;
     private Instant unmanagedAt = Instant.MAX;
     private Instant leaseChangesAt = Instant.MAX;
@@ -96,16 +96,16 @@ public final class NodeCore {
         Recoveries recoveries = new Recoveries(core, actions);
         closing = new HandleClosing(core, actions);
         StartObstacles obstacles = new StartObstacles(core, closing);
-        takeovers = new Takeovers(core, actions);
-        results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, takeovers);
+        imports = new DefinitionImports(core, actions);
+        results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports);
         selfFencing = new SelfFencing(core, clustered, actions);
         starts = new StartQueue(core);
         surveys = new Surveys(core);
-        ailing = new AilingGuests(core, clustered);
+        ailing = new UnhealthyGuests(core, clustered);
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries);
         RemovedGuests removed = new RemovedGuests(core, clustered, selfFencing, reads, actions);
         reconciler = new VmReconciler(
-                core, clustered, dispatch, results, selfFencing, removed, closing, takeovers, starts, surveys, ailing);
+                core, clustered, dispatch, results, selfFencing, removed, closing, imports, starts, surveys, ailing);
     }
 
     /**
@@ -152,7 +152,7 @@ public final class NodeCore {
             known(lost.vm()).ifPresent(vm -> results.notCommitted(vm, lost.id()));
         } else if (event instanceof NodeEvent.Done done) {
             known(done.vm()).ifPresent(vm -> results.done(vm, done.id()));
-        } else if (event instanceof NodeEvent.TakenOver over) {
+        } else if (event instanceof NodeEvent.DefinitionCopied over) {
             known(over.vm()).ifPresent(vm -> results.takenOver(vm, over.id(), over.result()));
         } else if (event instanceof NodeEvent.Failed failed) {
             known(failed.vm())
@@ -208,7 +208,7 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.HandlesClosed closed) {
             known(closed.vm()).ifPresent(vm -> closing.answered(vm, closed.id(), closed.result()));
         } else if (event instanceof NodeEvent.ToBeSeparated shared) {
-            shared.vms().forEach(vm -> known(vm).ifPresent(takeovers::separate));
+            shared.vms().forEach(vm -> known(vm).ifPresent(imports::separate));
         } else if (event instanceof NodeEvent.Cleared cleared) {
             cleared.vms().forEach(vm -> known(vm).ifPresent(starts::clear));
         } else if (event instanceof NodeEvent.ToBeReset silent) {
@@ -224,7 +224,7 @@ public final class NodeCore {
             }
             core.lease.mark(changed.isSet(), core.lastId());
             core.allChanged();
-            polls.look();
+            polls.poll();
         } else if (event instanceof NodeEvent.Hinted hint) {
             watched.read(hint.subject());
         } else if (event instanceof NodeEvent.AssignmentsRead read) {
@@ -265,7 +265,7 @@ public final class NodeCore {
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
         unmanagedAt = core.in(STRANGERS);
         watched.readAll();
-        polls.look();
+        polls.poll();
         surveys.start();
     }
 
@@ -293,7 +293,7 @@ public final class NodeCore {
             vm.escalation.retryAt(Instant.MIN);
             core.changed(vm);
         }
-        polls.look();
+        polls.poll();
     }
 
     /**
@@ -360,8 +360,8 @@ public final class NodeCore {
         vm.hasSession = false;
         vm.suspension.migrationEnded();
         vm.attempt.sessionEnded();
-        vm.sight.migrationEnded(core.lastId());
-        polls.look();
+        vm.pollFreshness.migrationEnded(core.lastId());
+        polls.poll();
         reads.read(vm);
         core.changed(vm);
     }
@@ -528,7 +528,7 @@ public final class NodeCore {
 
     /** Returns the VM's current problem on this node, or an empty string. */
     public String trouble(VmId vm) {
-        return known(vm).map(found -> found.stay().trouble).orElse("");
+        return known(vm).map(found -> found.ownership().trouble).orElse("");
     }
 
     /** Returns the cluster settings as last read. */

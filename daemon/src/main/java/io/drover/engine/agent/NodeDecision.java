@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
 import io.drover.model.OperationId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.Reason;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Reason;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /**
@@ -20,7 +20,7 @@ public sealed interface NodeDecision {
     record ReadRecord(VmId vm, long id) implements NodeDecision {}
 
     /** Poll the hypervisor: {@link NodeEvent.Looked} or {@link NodeEvent.LookFailed}. Poll ids increase. */
-    record Look(long id) implements NodeDecision {}
+    record Poll(long id) implements NodeDecision {}
 
     /** Read the definitions of the host's VMs: {@link NodeEvent.Surveyed}. */
     record TakeSurvey(long id) implements NodeDecision {}

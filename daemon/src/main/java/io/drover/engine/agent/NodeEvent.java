@@ -1,17 +1,17 @@
 package io.drover.engine.agent;
 
-import io.drover.model.Assignments;
-import io.drover.model.ClosedHandles;
-import io.drover.model.ClusterSettings;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
-import io.drover.model.NodeRecord;
 import io.drover.model.OperationId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.Survey;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -160,8 +160,8 @@ public sealed interface NodeEvent {
     /** A hypervisor call succeeded. */
     record Done(VmId vm, long id) implements NodeEvent {}
 
-    /** A {@link GuestCall.Kind#TAKE_OVER} succeeded. */
-    record TakenOver(VmId vm, long id, Takeover.Result result) implements NodeEvent {}
+    /** A {@link GuestCall.Kind#COPY_DEFINITION} succeeded. */
+    record DefinitionCopied(VmId vm, long id, DefinitionImport.Result result) implements NodeEvent {}
 
     /**
      * A hypervisor call failed, or its success was not confirmed.

@@ -1,17 +1,17 @@
 package io.drover.engine.agent;
 
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.OutsideAct;
-import io.drover.model.OutsideAct.Kind;
-import io.drover.model.Phase;
-import io.drover.model.Severity;
-import io.drover.model.Vitals;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.OutsideAct.Kind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
@@ -47,17 +47,19 @@ final class OutsideActs {
         if (now == null) {
             boolean mayBeHandedOver =
                     before != null && !before.state().isInMemory() && vm.handOver.mayTakeEffect(core.now);
-            vm.presence.went(vm.hasSession || vm.sight.state() == Sight.State.AFTER_MIGRATION || mayBeHandedOver);
+            vm.presence.went(vm.hasSession
+                    || vm.pollFreshness.state() == PollFreshness.State.AFTER_MIGRATION
+                    || mayBeHandedOver);
             tellIfDeleted(core, vm);
         } else if (before != null) {
             vm.presence.changed(before.state(), now.state(), core.lastId());
         } else if (!isFirstPoll) {
             vm.presence.arrived(core.lastId());
-            vm.stay().isRegisteredAnew = true;
+            vm.ownership().isRegisteredAnew = true;
             vm.handOver.holdUntil(core.in(MISSED_WITHIN));
         }
         if (before == null || now == null || before.state() != now.state()) {
-            vm.sight.outdateSurveys(core.lastId());
+            vm.pollFreshness.outdateSurveys(core.lastId());
             vm.suspension.forgetWhoSaved();
             if (vm.is(GuestState.SAVED) && !isFirstPoll) {
                 noticeSave(core, vm, before);

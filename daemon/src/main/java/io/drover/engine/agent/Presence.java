@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 
 /** How a guest came to this host, or went from it. That tells a copy which was left behind from the only one. */
 final class Presence {

@@ -1,8 +1,8 @@
 package io.drover.engine.agent;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
 import io.drover.model.TimeOrder;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,10 +1,10 @@
 package io.drover.engine.agent;
 
-import io.drover.model.Assignments;
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.OutsideAct;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
 import java.time.Duration;
 import java.util.Optional;
 

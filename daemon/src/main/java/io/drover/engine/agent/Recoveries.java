@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.migration.Recovery;
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import java.time.Duration;
 
 /** Starts migrations, and applies the {@link Recovery} rules to those with no session here. */

@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 
 /**
  * Lets a guest run again that was paused or saved for the lease, and whose VM was removed from the cluster meanwhile.

@@ -1,13 +1,13 @@
 package io.drover.engine.agent;
 
-import io.drover.model.DefinitionPath;
-import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Grounds;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

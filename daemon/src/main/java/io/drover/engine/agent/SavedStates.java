@@ -1,12 +1,12 @@
 package io.drover.engine.agent;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.OutsideAct;
-import io.drover.model.SavedState;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Grounds;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.SavedState;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /**
@@ -39,7 +39,8 @@ final class SavedStates {
             SavedState next = Duties.isToBeSaved(record) ? SavedState.BY_DROVER : SavedState.UNKNOWN;
             return next.equals(known) ? Optional.empty() : Optional.of(new Duty.Store(record.withSavedState(next), ""));
         }
-        boolean isUnusable = vm.is(GuestState.SAVED) && vm.stay().startRetry.isRefused(record, core.self);
+        boolean isUnusable =
+                vm.is(GuestState.SAVED) && vm.ownership().startRetry.isRefused(record, core.self);
         return isUnusable && known.isByDrover() && Duties.isToRun(record) && isArmed()
                 ? Optional.of(GuestCall.of(GuestCall.Kind.DISCARD_SAVED_STATE, Grounds.SAVED_STATE_UNUSABLE))
                 : Optional.empty();

@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 
 /** A VM's record as this node read or wrote it. The reader implements this and adds what a write needs. */
 public interface SeenVm {

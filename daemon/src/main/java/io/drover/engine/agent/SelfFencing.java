@@ -1,13 +1,13 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.guard.GuardWatch;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
-import io.drover.model.Vitals;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Grounds;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

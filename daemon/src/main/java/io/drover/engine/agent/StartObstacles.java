@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.Severity;
-import io.drover.model.Shares;
-import io.drover.model.VmFailure;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmFailure;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -38,7 +38,7 @@ final class StartObstacles {
                     Severity.WARNING, EventKind.VM, vm.id, "waits for its " + what + " on " + core.self + ": " + text);
         }
         vm.gate.close();
-        vm.stay().trouble = "waiting for " + awaited.get() + " (" + text + ")";
+        vm.ownership().trouble = "waiting for " + awaited.get() + " (" + text + ")";
         vm.memory = vm.memory.withNotBefore(core.in(vm.startWait.failed(awaited.get())));
         if (kind == FailureKind.HOST_SILENT) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
@@ -81,7 +81,7 @@ final class StartObstacles {
         boolean isLocked = kind == FailureKind.STORAGE_LOCKED || kind == FailureKind.IMPORT_FAILED;
         boolean isRegistered = vm.is(GuestState.OFF) || vm.is(GuestState.SAVED);
         boolean mayBeStale = isRegistered
-                && !(vm.stay().isRegisteredAnew && deadHost(vm, kind).isPresent());
+                && !(vm.ownership().isRegisteredAnew && deadHost(vm, kind).isPresent());
         // Hyper-V may refuse to hand over a saved state that this host cannot restore either.
         boolean mayNeverArrive = vm.record() != null
                 && !vm.record().record().savedState().refusedBy().isEmpty()

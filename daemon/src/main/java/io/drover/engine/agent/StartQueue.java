@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;

@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.BackOff;
 import io.drover.model.NodeId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,12 +1,12 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
-import io.drover.model.HostedVm;
-import io.drover.model.Replication;
-import io.drover.model.ReplicationRole;
-import io.drover.model.Survey;
 import io.drover.model.TimeOrder;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -95,7 +95,7 @@ final class Surveys {
 
     /** Returns a guest's definition if it is current. If it is not, the next survey comes sooner. */
     Optional<HostedVm> of(TrackedVm vm) {
-        if (vm.sight.trustsSurvey(answered)) {
+        if (vm.pollFreshness.trustsSurvey(answered)) {
             return Optional.ofNullable(vm.definition)
                     .filter(found -> vm.guest() != null
                             && found.definition().equalsIgnoreCase(vm.guest().definition()));

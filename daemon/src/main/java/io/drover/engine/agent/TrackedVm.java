@@ -1,17 +1,17 @@
 package io.drover.engine.agent;
 
 import io.drover.model.BackOff;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.GuestWait;
-import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.ScratchNames;
 import io.drover.model.TimeOrder;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.GuestWait;
+import io.drover.model.report.HostedVm;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Objects;
@@ -30,7 +30,7 @@ final class TrackedVm {
     // ---- its guest
     final Presence presence = new Presence();
     final GuestMatch identity = new GuestMatch(known, presence);
-    final Sight sight = new Sight();
+    final PollFreshness pollFreshness = new PollFreshness();
     final Suspension suspension = new Suspension();
     final Escalation escalation = new Escalation();
 
@@ -75,7 +75,7 @@ final class TrackedVm {
     /** The core's last id when the VM was last running, assigned or cleared to start here; 0 if it never was. See {@link CopyCheck}. */
     long lastActiveId;
 
-    private Stay stay = new Stay();
+    private OwnershipState ownership = new OwnershipState();
 
     TrackedVm(VmId id) {
         this.id = id;
@@ -85,7 +85,7 @@ final class TrackedVm {
     void keep(SeenVm found, long request, NodeId self) {
         SeenVm before = record();
         if (before == null || before.record().generation() != found.record().generation()) {
-            stay = new Stay();
+            ownership = new OwnershipState();
             suspension.ownerChanged();
             handOver.ownerChanged();
         }
@@ -102,12 +102,12 @@ final class TrackedVm {
         memory = memory.withStartable(false);
         gate.close();
         reset.guestRuns();
-        stay.startRetry.reset();
+        ownership.startRetry.reset();
         warmUp.guestRuns(spec, is(Vitals.BEATING), now);
     }
 
-    Stay stay() {
-        return stay;
+    OwnershipState ownership() {
+        return ownership;
     }
 
     @Nullable

@@ -1,9 +1,9 @@
 package io.drover.engine.agent;
 
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.Severity;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.List;
 
@@ -29,7 +29,7 @@ final class UnrecordedRestarts {
         if (seen == null || !isSureToOwn(vm, seen) || !hasCrashed(vm, seen.record())) {
             return;
         }
-        List<Instant> restarts = vm.stay().unrecordedRestarts;
+        List<Instant> restarts = vm.ownership().unrecordedRestarts;
         restarts.removeIf(
                 at -> at.isBefore(core.now.minus(core.settings.failover().restartWindow())));
         if (restarts.size() < seen.record().spec().maxRestarts()) {

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.Phase;
-import io.drover.model.Vitals;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -23,7 +23,7 @@ final class VmReconciler {
     private final SelfFencing selfFencing;
     private final RemovedGuests removed;
     private final HandleClosing closing;
-    private final Takeovers takeovers;
+    private final DefinitionImports imports;
     private final SavedStates savedStates;
     private final LostDefinitions lostDefinitions;
     private final Retirements retirements;
@@ -32,7 +32,7 @@ final class VmReconciler {
     private final HostRestart hostRestart;
     private final CopyCheck copies;
     private final Surveys surveys;
-    private final AilingGuests ailing;
+    private final UnhealthyGuests ailing;
 
     VmReconciler(
             CoreState core,
@@ -42,10 +42,10 @@ final class VmReconciler {
             SelfFencing selfFencing,
             RemovedGuests removed,
             HandleClosing closing,
-            Takeovers takeovers,
+            DefinitionImports imports,
             StartQueue starts,
             Surveys surveys,
-            AilingGuests ailing) {
+            UnhealthyGuests ailing) {
         this.core = core;
         this.clustered = clustered;
         this.dispatch = dispatch;
@@ -53,7 +53,7 @@ final class VmReconciler {
         this.selfFencing = selfFencing;
         this.removed = removed;
         this.closing = closing;
-        this.takeovers = takeovers;
+        this.imports = imports;
         this.savedStates = new SavedStates(core);
         this.lostDefinitions = new LostDefinitions(core);
         this.retirements = new Retirements(core);
@@ -104,7 +104,7 @@ final class VmReconciler {
             vm.runs(seen.record().spec(), core.now);
             if (!starts.hasNext()) {
                 // The VMs that are still down need the share first.
-                takeovers.tidy(vm);
+                imports.tidy(vm);
             }
         } else if (core.now.isBefore(vm.mayShutDownUntil)) {
             vm.memory = vm.memory.withStartable(true);
@@ -126,7 +126,7 @@ final class VmReconciler {
             return;
         }
         if (duty.isPresent() && duty.get() instanceof GuestCall call && call.isStart()) {
-            Instant retryAt = vm.stay()
+            Instant retryAt = vm.ownership()
                     .startRetry
                     .dueAt(
                             call,
@@ -143,7 +143,7 @@ final class VmReconciler {
                 .filter(due ->
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
                 .filter(due -> !isStart(due) || closing.mayOpen(vm, seen.record()))
-                .map(due -> isStart(due) ? takeovers.before(due, vm, seen.record()) : due)
+                .map(due -> isStart(due) ? imports.before(due, vm, seen.record()) : due)
                 .filter(due -> !isStart(due) || !starts.isNext(vm))
                 .ifPresent(due -> {
                     if (isStart(due)) {
@@ -158,7 +158,7 @@ final class VmReconciler {
         return starts.hasSlot(vm)
                 || (starts.isNext(vm)
                         && record.spec().startAfter().isEmpty()
-                        && takeovers.isNeededAfterFailover(vm, record));
+                        && imports.isNeededAfterFailover(vm, record));
     }
 
     private static boolean isStart(Duty duty) {
@@ -200,7 +200,7 @@ final class VmReconciler {
     private Optional<Duty> resumeToShutDown(TrackedVm vm, SeenVm seen) {
         boolean mayRun =
                 vm.is(GuestState.PAUSED) && !vm.is(Vitals.STALLED) && core.isPlacedHere(seen) && !vm.hasSession;
-        return mayRun && Duties.isToBeShutDown(seen.record()) && !vm.stay().isResumedToShutDown
+        return mayRun && Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown
                 ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME))
                 : Optional.empty();
     }

@@ -1,7 +1,7 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ReadySign;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 
 /** When a guest that this node has started is ready for the VMs that start after it. */

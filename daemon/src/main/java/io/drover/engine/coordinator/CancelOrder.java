@@ -1,14 +1,14 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.view.VmIndex;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

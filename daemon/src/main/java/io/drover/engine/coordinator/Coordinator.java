@@ -11,9 +11,9 @@ import io.drover.engine.coordinator.failover.VoterSpread;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.health.HostFaults;
 import io.drover.engine.coordinator.requests.Arming;
-import io.drover.engine.coordinator.requests.CareRaises;
 import io.drover.engine.coordinator.requests.HostTurns;
 import io.drover.engine.coordinator.requests.MissedUpdates;
+import io.drover.engine.coordinator.requests.ProtectionUpgrades;
 import io.drover.engine.coordinator.requests.QuorumForcing;
 import io.drover.engine.coordinator.requests.Upgrades;
 import io.drover.engine.coordinator.round.OperationHistory;
@@ -24,11 +24,11 @@ import io.drover.engine.coordinator.scheduling.automatic.CopyRecords;
 import io.drover.engine.coordinator.scheduling.automatic.CutOffVms;
 import io.drover.engine.coordinator.scheduling.automatic.Evacuations;
 import io.drover.engine.coordinator.scheduling.automatic.Failback;
+import io.drover.engine.coordinator.scheduling.automatic.FailedVmRetries;
 import io.drover.engine.coordinator.scheduling.automatic.GuestShutdowns;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
 import io.drover.engine.coordinator.scheduling.automatic.RebootFailback;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
-import io.drover.engine.coordinator.scheduling.automatic.SecondChances;
 import io.drover.engine.coordinator.scheduling.automatic.ShutdownDrain;
 import io.drover.engine.coordinator.scheduling.automatic.Strays;
 import io.drover.engine.coordinator.scheduling.automatic.UnheardFailingHosts;
@@ -41,7 +41,7 @@ import io.drover.engine.coordinator.scheduling.operations.StopRequests;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.ClusterSettings;
+import io.drover.model.settings.ClusterSettings;
 import java.util.List;
 
 /**
@@ -72,8 +72,8 @@ public final class Coordinator {
         Failover.release(round);
         Strays.advance(round);
         GuestShutdowns.advance(round);
-        SecondChances.advance(round);
-        CareRaises.advance(round);
+        FailedVmRetries.advance(round);
+        ProtectionUpgrades.advance(round);
         UpdatePauses.openIfNeeded(round);
         // The moves that make room begin before that room is reserved.
         Operations.advanceOthers(round);

@@ -60,7 +60,7 @@ public final class IdleRounds {
         boolean isSameAs(Input other) {
             return silences.equals(other.silences)
                     && view.saysTheSameAs(other.view)
-                    && view.takeovers().equals(other.view.takeovers())
+                    && view.fencingEvidence().equals(other.view.fencingEvidence())
                     && Objects.equals(view.findings(), other.view.findings());
         }
     }

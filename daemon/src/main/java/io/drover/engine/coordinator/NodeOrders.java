@@ -2,7 +2,7 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.model.VmId;
-import io.drover.model.WindowsOrder;
+import io.drover.model.windows.WindowsOrder;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;

@@ -2,10 +2,10 @@ package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.StaleRegistrations;
-import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 
@@ -19,7 +19,7 @@ public final class Separations {
 
     private List<VmRecord> shared = List.of();
 
-    public void look(ClusterView view) {
+    public void poll(ClusterView view) {
         boolean isAllowed = view.settings().featureLevel() >= FeatureLevel.OWN_DEFINITIONS
                 && view.settings().failover().isArmed(view.now());
         shared = isAllowed

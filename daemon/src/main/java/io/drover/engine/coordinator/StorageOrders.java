@@ -3,15 +3,15 @@ package io.drover.engine.coordinator;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.VmIndex;
-import io.drover.model.Care;
-import io.drover.model.FencingState;
-import io.drover.model.HostAbilities;
-import io.drover.model.NodeReport;
-import io.drover.model.Phase;
-import io.drover.model.Shares;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -133,7 +133,7 @@ public final class StorageOrders {
     /** A fenced host may still run the guests that no lease covers, and a handle does not say whose it is. */
     private static boolean sharesDiskWithUnprotected(ClusterView view, VmRecord vm) {
         return view.vms().values().stream()
-                .filter(other -> other.spec().isUnleased() || other.spec().degree() != Care.PROTECTED)
+                .filter(other -> other.spec().isUnleased() || other.spec().degree() != ProtectionLevel.PROTECTED)
                 .flatMap(other -> other.spec().disks().stream())
                 .anyMatch(disk ->
                         vm.spec().disks().stream().anyMatch(own -> own.path().equalsIgnoreCase(disk.path())));

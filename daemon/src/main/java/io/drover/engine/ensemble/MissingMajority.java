@@ -1,9 +1,9 @@
 package io.drover.engine.ensemble;
 
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultRemedy;
 import io.drover.model.NodeId;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedy;
 import java.util.List;
 import java.util.Optional;
 

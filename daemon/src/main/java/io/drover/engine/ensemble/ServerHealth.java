@@ -1,7 +1,7 @@
 package io.drover.engine.ensemble;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

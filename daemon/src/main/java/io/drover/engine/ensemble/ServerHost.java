@@ -1,8 +1,8 @@
 package io.drover.engine.ensemble;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -1,7 +1,7 @@
 package io.drover.engine.ensemble;
 
 import io.drover.engine.ensemble.ServerHost.Standing;
-import io.drover.model.Racks;
+import io.drover.model.settings.Racks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;

@@ -1,8 +1,8 @@
 package io.drover.engine.guard;
 
 import io.drover.engine.guard.Deadlines.Duty;
-import io.drover.model.Grounds;
 import io.drover.model.VmId;
+import io.drover.model.event.Grounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -2,8 +2,8 @@ package io.drover.engine.guard;
 
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardWatch.Act;
-import io.drover.model.Grounds;
 import io.drover.model.VmId;
+import io.drover.model.event.Grounds;
 import java.util.Optional;
 
 /**

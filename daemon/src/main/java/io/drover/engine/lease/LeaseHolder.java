@@ -1,10 +1,10 @@
 package io.drover.engine.lease;
 
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.Arrays;
 import java.util.HashMap;

@@ -1,8 +1,8 @@
 package io.drover.engine.lease;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

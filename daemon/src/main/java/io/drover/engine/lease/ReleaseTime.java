@@ -1,7 +1,7 @@
 package io.drover.engine.lease;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.TimeOrder;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -101,8 +101,8 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     }
 
     /** Adjusts for a host that currently takes this long to list its guests, and will be as slow to pause them. */
-    public ReleaseTime busy(Duration look) {
-        return pausing.isZero() ? this : new ReleaseTime(pausing.plusNanos(look.toNanos() * CALLS), turningOff);
+    public ReleaseTime busy(Duration poll) {
+        return pausing.isZero() ? this : new ReleaseTime(pausing.plusNanos(poll.toNanos() * CALLS), turningOff);
     }
 
     /** Returns the maximum of each component. */

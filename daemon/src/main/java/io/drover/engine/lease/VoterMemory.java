@@ -1,7 +1,7 @@
 package io.drover.engine.lease;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;

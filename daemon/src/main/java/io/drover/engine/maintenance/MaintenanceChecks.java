@@ -1,14 +1,14 @@
 package io.drover.engine.maintenance;
 
-import io.drover.engine.maintenance.ClusterSight.Node;
-import io.drover.engine.maintenance.ClusterSight.Seen;
+import io.drover.engine.maintenance.ClusterSnapshot.Node;
+import io.drover.engine.maintenance.ClusterSnapshot.Seen;
 import io.drover.engine.maintenance.Holdup.Kind;
-import io.drover.model.Cause;
-import io.drover.model.DrainPolicy;
-import io.drover.model.DrainStatus;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.Cause;
 import io.drover.model.text.Words;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
 
     /** A quorum that can never spare a host, as with two hosts, only has to be complete. */
     private Optional<Holdup> lackOfQuorum() {
-        ClusterSight.Quorum quorum = cluster.quorum();
+        ClusterSnapshot.Quorum quorum = cluster.quorum();
         int votes = quorum.alive().contains(node) ? 1 : 0;
         boolean isComplete = quorum.alive().size() == quorum.voters()
                 && (quorum.voters() > 2 || others().noneMatch(MaintenanceChecks::isMissing));
@@ -79,7 +79,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         return lackOfRoom(vm -> vm.isMobile() && vm.watchedOn().isEmpty() && staying.contains(vm.name()));
     }
 
-    private Optional<Holdup> lackOfRoom(Predicate<ClusterSight.Vm> needsHost) {
+    private Optional<Holdup> lackOfRoom(Predicate<ClusterSnapshot.Vm> needsHost) {
         return otherHosts()
                 .filter(other -> isMissing(other)
                         || !other.isFit()
@@ -128,7 +128,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     private List<String> unmovedVms() {
         Stream<String> watched = cluster.vms().stream()
                 .filter(vm -> vm.watchedOn().equals(Optional.of(node)))
-                .map(ClusterSight.Vm::name);
+                .map(ClusterSnapshot.Vm::name);
         return Stream.concat(host().otherVms().stream(), watched).toList();
     }
 
@@ -136,7 +136,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     boolean isEmpty(DrainPolicy policy) {
         // A coordinator up to release 0.4.0 gives a paused host no VMs.
         List<String> blocking = host().update()
-                .map(ClusterSight.Update::blockingVms)
+                .map(ClusterSnapshot.Update::blockingVms)
                 .orElseGet(() -> policy.leavesOthers() ? List.of() : host().otherVms());
         return blocking.isEmpty()
                 && host().pause()
@@ -149,14 +149,14 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     /** Returns whether the host's last drain was allowed to save VMs or to shut them down. */
     boolean mayHaveStoppedVms() {
         return host().pause()
-                .flatMap(ClusterSight.Pause::immovable)
+                .flatMap(ClusterSnapshot.Pause::immovable)
                 .filter(choice -> choice == Immovable.SAVE || choice == Immovable.SHUT_DOWN)
                 .isPresent();
     }
 
     /** Returns whether the host has booted since its reboot was ordered; empty if the coordinator cannot tell. */
     Optional<Boolean> hasRebooted() {
-        return host().update().flatMap(ClusterSight.Update::hasRebooted);
+        return host().update().flatMap(ClusterSnapshot.Update::hasRebooted);
     }
 
     /** Returns why the host is not ready for its VMs after the commands. */

@@ -8,9 +8,9 @@ package io.drover.engine.maintenance;
  * @param cluster as it was seen after that step
  * @param isLate whether the time has passed after which no host is begun
  */
-public record MaintenanceFacts(long nowNanos, StepResult result, ClusterSight cluster, boolean isLate) {
+public record MaintenanceFacts(long nowNanos, StepResult result, ClusterSnapshot cluster, boolean isLate) {
     /** Creates the facts of a run that may take any time. */
-    public MaintenanceFacts(long nowNanos, StepResult result, ClusterSight cluster) {
+    public MaintenanceFacts(long nowNanos, StepResult result, ClusterSnapshot cluster) {
         this(nowNanos, result, cluster, false);
     }
 }

@@ -1,6 +1,6 @@
 package io.drover.engine.maintenance;
 
-import io.drover.model.Maintenance;
+import io.drover.model.maintenance.Maintenance;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.Optional;
 

@@ -1,10 +1,10 @@
 package io.drover.engine.maintenance;
 
-import io.drover.model.DrainPolicy;
-import io.drover.model.FailbackMode;
-import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.settings.FailbackMode;
 
 /**
  * What the leader of a run does next. A step that calls the cluster may also end as {@link StepResult.Refused} or
@@ -29,7 +29,7 @@ public sealed interface MaintenanceStep {
      *
      * @param starts whether to start the command if it has not been started
      */
-    record Execute(NodeId node, Chore chore, boolean starts) implements MaintenanceStep {}
+    record Execute(NodeId node, MaintenanceTask task, boolean starts) implements MaintenanceStep {}
 
     /** Resume a node. It ends as {@link StepResult.Begun}, or without an operation as {@link StepResult.None}. */
     record Resume(NodeId node, FailbackMode failback) implements MaintenanceStep {}

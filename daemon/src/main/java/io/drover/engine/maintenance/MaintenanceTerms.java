@@ -1,8 +1,8 @@
 package io.drover.engine.maintenance;
 
-import io.drover.model.DrainPolicy;
-import io.drover.model.Immovable;
-import io.drover.model.MaintenanceOrder;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.MaintenanceOrder;
 import java.time.Duration;
 
 /**
@@ -33,11 +33,11 @@ public record MaintenanceTerms(DrainPolicy policy, Reboots reboots, int maxFailu
     }
 
     /** Whether this command reboots the host. */
-    boolean isRebootedBy(Chore chore) {
-        return chore == Chore.REBOOT_COMMAND || reboots == Reboots.ALWAYS;
+    boolean isRebootedBy(MaintenanceTask task) {
+        return task == MaintenanceTask.REBOOT_COMMAND || reboots == Reboots.ALWAYS;
     }
 
-    DrainPolicy policyBefore(Chore chore) {
-        return chore == Chore.COMMAND && stopsLate() ? policy.withImmovable(Immovable.RUN) : policy;
+    DrainPolicy policyBefore(MaintenanceTask task) {
+        return task == MaintenanceTask.COMMAND && stopsLate() ? policy.withImmovable(Immovable.RUN) : policy;
     }
 }

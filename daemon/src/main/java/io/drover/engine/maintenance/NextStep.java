@@ -1,7 +1,7 @@
 package io.drover.engine.maintenance;
 
-import io.drover.engine.maintenance.ClusterSight.Pause;
-import io.drover.engine.maintenance.ClusterSight.Seen;
+import io.drover.engine.maintenance.ClusterSnapshot.Pause;
+import io.drover.engine.maintenance.ClusterSnapshot.Seen;
 import io.drover.engine.maintenance.Holdup.Kind;
 import io.drover.engine.maintenance.MaintenanceRun.Waiting;
 import io.drover.engine.maintenance.MaintenanceStep.Cancel;
@@ -15,14 +15,14 @@ import io.drover.engine.maintenance.MaintenanceStep.Store;
 import io.drover.engine.maintenance.MaintenanceStep.TryDrain;
 import io.drover.engine.maintenance.MaintenanceStep.Wait;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
-import io.drover.model.DrainStatus;
-import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
-import io.drover.model.Maintenance.Setback;
-import io.drover.model.Maintenance.Stage;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.Maintenance.Setback;
+import io.drover.model.maintenance.Maintenance.Stage;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -80,7 +80,7 @@ public final class NextStep {
         }
         if (!(facts.cluster() instanceof Seen seen) || !seen.hasCoordinator()) {
             String why =
-                    facts.cluster() instanceof ClusterSight.Unseen unseen ? unseen.why() : "there is no coordinator";
+                    facts.cluster() instanceof ClusterSnapshot.Unseen unseen ? unseen.why() : "there is no coordinator";
             return await(new Holdup(Kind.COORDINATOR, why));
         } else if (!seen.run().runner().equals(run.record().runner())) {
             // A busy coordinator may answer with a status from before this leader took the run up.
@@ -141,7 +141,10 @@ public final class NextStep {
         }
         return switch (run.record().stage()) {
             case WAITING -> begin();
-            case DRAINING -> isReadyFor(Chore.COMMAND) ? permit(Chore.COMMAND) : prepare(Chore.COMMAND);
+            case DRAINING ->
+                isReadyFor(MaintenanceTask.COMMAND)
+                        ? permit(MaintenanceTask.COMMAND)
+                        : prepare(MaintenanceTask.COMMAND);
             case WORKING -> work();
             case RETURNING ->
                 checks().absence(terms.reboots())
@@ -183,17 +186,17 @@ public final class NextStep {
         return Optional.of(new TryDrain(node(), terms.policy().withImmovable(Immovable.FAIL)));
     }
 
-    private boolean isReadyFor(Chore chore) {
-        return checks().holdup().isEmpty() && checks().isEmpty(terms.policyBefore(chore)) && !hasStoppedVmsEarly(chore);
+    private boolean isReadyFor(MaintenanceTask task) {
+        return checks().holdup().isEmpty() && checks().isEmpty(terms.policyBefore(task)) && !hasStoppedVmsEarly(task);
     }
 
     /** The update command may have to run again after VMs were saved for the reboot. They do not wait for it. */
-    private boolean hasStoppedVmsEarly(Chore chore) {
-        return chore == Chore.COMMAND && terms.stopsLate() && ownsPause() && checks().mayHaveStoppedVms();
+    private boolean hasStoppedVmsEarly(MaintenanceTask task) {
+        return task == MaintenanceTask.COMMAND && terms.stopsLate() && ownsPause() && checks().mayHaveStoppedVms();
     }
 
     /** Gets the host ready for a command, or gives it up. No command may be running. */
-    private MaintenanceStep prepare(Chore chore) {
+    private MaintenanceStep prepare(MaintenanceTask task) {
         Optional<Holdup> holdup = checks().holdup();
         if (holdup.isPresent()) {
             return giveWay(holdup.get());
@@ -201,8 +204,8 @@ public final class NextStep {
             return turn().wasPaused()
                             || host().update().isPresent()
                             || !run.record().isBeforeCommand()
-                    ? fail(chore.text() + " was not run, because somebody has taken the host back into service")
-                    : drain(chore);
+                    ? fail(task.text() + " was not run, because somebody has taken the host back into service")
+                    : drain(task);
         }
         Pause pause = host().pause().get();
         if (pause.status() == DrainStatus.IN_PROGRESS) {
@@ -213,16 +216,16 @@ public final class NextStep {
         } else if (pause.status() != DrainStatus.COMPLETED) {
             return notDrained(pause.outcome());
         }
-        return hasStoppedVmsEarly(chore) ? store(run.record().waiting()) : drain(chore);
+        return hasStoppedVmsEarly(task) ? store(run.record().waiting()) : drain(task);
     }
 
-    private MaintenanceStep drain(Chore chore) {
+    private MaintenanceStep drain(MaintenanceTask task) {
         if (turn().drains() >= DRAINS_MAX) {
             return notDrained("it was needed again after each of " + DRAINS_MAX + " drains");
         }
         return tryDrain().orElseGet(() -> {
             notes.add(node() + ": draining");
-            return new Drain(node(), terms.policyBefore(chore));
+            return new Drain(node(), terms.policyBefore(task));
         });
     }
 
@@ -238,21 +241,21 @@ public final class NextStep {
     }
 
     /** Stores that a command may start. For a reboot, the coordinator checks that the host is empty, and closes it. */
-    private MaintenanceStep permit(Chore chore) {
+    private MaintenanceStep permit(MaintenanceTask task) {
         return store(run.record()
                 .withStage(Stage.WORKING)
-                .withIncarnation(terms.isRebootedBy(chore) ? host().incarnation() : 0));
+                .withIncarnation(terms.isRebootedBy(task) ? host().incarnation() : 0));
     }
 
     private MaintenanceStep work() {
         boolean needsReboot = turn().needsReboot()
                 || (terms.reboots() == Reboots.ON_REQUEST
                         && checks().hasRebooted().isPresent());
-        Chore chore = needsReboot ? Chore.REBOOT_COMMAND : Chore.COMMAND;
+        MaintenanceTask task = needsReboot ? MaintenanceTask.REBOOT_COMMAND : MaintenanceTask.COMMAND;
         StepResult state =
-                run.last() instanceof Execute asked && asked.chore() == chore ? facts.result() : StepResult.NONE;
+                run.last() instanceof Execute asked && asked.task() == task ? facts.result() : StepResult.NONE;
         if (state instanceof StepResult.Exited exit) {
-            return exited(chore, exit);
+            return exited(task, exit);
         } else if (state instanceof StepResult.Failed) {
             // The host may be rebooting. Without a boot id, only the update command can tell afterwards.
             remember(turn().withNeedsReboot(false));
@@ -261,35 +264,35 @@ public final class NextStep {
             run = run.withWaiting(Optional.empty());
         }
         long orderedAs = run.record().incarnation();
-        boolean reboots = terms.isRebootedBy(chore);
-        if (isReadyFor(chore) && (!reboots || orderedAs == host().incarnation())) {
-            return new Execute(node(), chore, true);
+        boolean reboots = terms.isRebootedBy(task);
+        if (isReadyFor(task) && (!reboots || orderedAs == host().incarnation())) {
+            return new Execute(node(), task, true);
         }
         // A dry run is only made when no command is running.
         boolean isIdle =
                 state instanceof StepResult.NotStarted || run.last() instanceof TryDrain || (reboots && orderedAs == 0);
-        return isIdle ? beforeCommand(chore) : new Execute(node(), chore, false);
+        return isIdle ? beforeCommand(task) : new Execute(node(), task, false);
     }
 
-    private MaintenanceStep beforeCommand(Chore chore) {
-        if (chore == Chore.REBOOT_COMMAND && checks().hasRebooted().orElse(false)) {
+    private MaintenanceStep beforeCommand(MaintenanceTask task) {
+        if (task == MaintenanceTask.REBOOT_COMMAND && checks().hasRebooted().orElse(false)) {
             return store(run.record().withStage(Stage.RETURNING));
         } else if (run.record().incarnation() > 0 && checks().isAway()) {
             return await(new Holdup(Kind.RETURN, "it is rebooting"));
         }
-        return isReadyFor(chore) ? permit(chore) : prepare(chore);
+        return isReadyFor(task) ? permit(task) : prepare(task);
     }
 
-    private MaintenanceStep exited(Chore chore, StepResult.Exited exit) {
+    private MaintenanceStep exited(MaintenanceTask task, StepResult.Exited exit) {
         if (exit.code() == 0) {
             Maintenance returning = run.record().withStage(Stage.RETURNING);
-            return store(terms.isRebootedBy(chore) ? returning : returning.withIncarnation(0));
-        } else if (exit.asksForReboot() && chore == Chore.COMMAND && terms.reboots() == Reboots.ON_REQUEST) {
+            return store(terms.isRebootedBy(task) ? returning : returning.withIncarnation(0));
+        } else if (exit.asksForReboot() && task == MaintenanceTask.COMMAND && terms.reboots() == Reboots.ON_REQUEST) {
             notes.add(node() + ": it needs a reboot");
             remember(turn().withNeedsReboot(true));
             return run.record().incarnation() == 0 ? work() : store(run.record().withIncarnation(0));
         }
-        return fail(chore.text() + " " + exit.text() + (exit.asksForReboot() ? ", which asks for --reboot-command" : "")
+        return fail(task.text() + " " + exit.text() + (exit.asksForReboot() ? ", which asks for --reboot-command" : "")
                 + "; the run does not resume the host");
     }
 
@@ -385,7 +388,7 @@ public final class NextStep {
     }
 
     private boolean ownsPause() {
-        return host().update().filter(ClusterSight.Update::ownsPause).isPresent()
+        return host().update().filter(ClusterSnapshot.Update::ownsPause).isPresent()
                 || (host().pause().isPresent()
                         && host().pause().map(Pause::drain).equals(turn().ownDrain()));
     }
@@ -407,7 +410,7 @@ public final class NextStep {
         return new MaintenanceChecks(cluster(), node());
     }
 
-    private ClusterSight.Node host() {
+    private ClusterSnapshot.Node host() {
         return cluster().node(node());
     }
 

@@ -1,12 +1,12 @@
 package io.drover.engine.migration;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

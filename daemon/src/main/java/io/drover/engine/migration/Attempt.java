@@ -1,14 +1,14 @@
 package io.drover.engine.migration;
 
-import io.drover.model.EventKind;
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 
 /**
  * One attempt to move one VM, as seen by the source or the target.

@@ -1,6 +1,6 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
+import io.drover.model.vm.MigrationResult;
 
 /**
  * Why an attempt did not move the guest.

@@ -1,8 +1,8 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 
 /** An action that a session requests. Its outcome comes back as a {@link MigrationEvent}. */

@@ -1,8 +1,8 @@
 package io.drover.engine.migration;
 
-import io.drover.model.GuestState;
-import io.drover.model.MoveProgress;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 

@@ -2,7 +2,7 @@ package io.drover.engine.migration;
 
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 
 /**

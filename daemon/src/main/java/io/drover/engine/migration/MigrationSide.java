@@ -1,10 +1,10 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.drover.engine.migration;
 
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import java.util.List;
 
 /**

@@ -1,9 +1,9 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.MigrationResult;
 import java.time.Duration;
 import java.util.Locale;
 

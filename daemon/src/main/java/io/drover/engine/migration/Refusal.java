@@ -1,6 +1,6 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
+import io.drover.model.vm.MigrationResult;
 
 /**
  * A target's refusal to accept a guest.

@@ -1,11 +1,11 @@
 package io.drover.engine.migration;
 
-import io.drover.model.GuestState;
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
-import io.drover.model.Severity;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -138,7 +138,7 @@ public final class SourceMigration extends MigrationSide {
         } else if (event instanceof MigrationEvent.GuestStayed stayed) {
             stayed("the transfer to node " + attempt.migrating().target() + " failed: " + stayed.reason());
         } else if (event instanceof MigrationEvent.Unclear unclear) {
-            look(unclear.reason());
+            poll(unclear.reason());
         } else if (event instanceof MigrationEvent.ResumedAtTarget) {
             resumedAt = resumedAt.or(() -> Optional.of(now));
         } else if (event instanceof MigrationEvent.CommittedAtTarget) {
@@ -351,7 +351,7 @@ public final class SourceMigration extends MigrationSide {
         takeBack(true, why);
     }
 
-    private void look(String reason) {
+    private void poll(String reason) {
         if (state == State.SENDING) {
             state = State.LOOKING;
             act(GuestAct.LOOK);
@@ -406,7 +406,7 @@ public final class SourceMigration extends MigrationSide {
         if (failed.act() == GuestAct.SEND) {
             if (state == State.SENDING) {
                 ending = ending.or(() -> Optional.of(AttemptFailure.failed(failed.text(), failed.remedy())));
-                look(failed.text());
+                poll(failed.text());
             }
         } else if (failed.act() == GuestAct.RESUME && state == State.RESUMING) {
             String text = "the record names " + attempt.self() + " but its guest does not resume: " + failed.text();

@@ -1,11 +1,11 @@
 package io.drover.engine.migration;
 
-import io.drover.model.GuestState;
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
-import io.drover.model.Severity;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 
@@ -191,7 +191,7 @@ public final class TargetMigration extends MigrationSide {
         hypervisorTime = given.hypervisorTime();
         bytes = given.bytes();
         if (terms.isAtomic()) {
-            look();
+            poll();
         } else if (isCommitFirst()) {
             startCommitting();
         } else {
@@ -256,7 +256,7 @@ public final class TargetMigration extends MigrationSide {
      */
     private void endWaiting() {
         if (terms.isAtomic()) {
-            look();
+            poll();
         } else {
             discard();
         }
@@ -266,7 +266,7 @@ public final class TargetMigration extends MigrationSide {
         return now.minus(heardAt).compareTo(terms.promiseExpiry()) >= 0;
     }
 
-    private void look() {
+    private void poll() {
         state = State.LOOKING;
         retryAt = Optional.empty();
         act(GuestAct.LOOK);
@@ -377,7 +377,7 @@ public final class TargetMigration extends MigrationSide {
         tell(Severity.ERROR, text);
         ending = Optional.of(AttemptFailure.failed(text, failed.remedy()));
         isResumeFailed = true;
-        look();
+        poll();
     }
 
     private void decideCommitting() {
@@ -519,7 +519,7 @@ public final class TargetMigration extends MigrationSide {
             case COMMITTING, NOTING -> read();
             case TELLING -> note();
             // A copy that could not be destroyed may be running by now, so check it first.
-            case LOOKING, DISCARDING -> look();
+            case LOOKING, DISCARDING -> poll();
             case TURNING_OFF -> act(GuestAct.TURN_OFF);
             case PREPARING, RECEIVING, RESUMING, FINISHED -> {
                 /* Nothing to repeat. */

@@ -1,10 +1,10 @@
 package io.drover.engine.placement;
 
-import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
+import io.drover.model.settings.RuleScope;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -186,7 +186,7 @@ public final class Affinity {
     }
 
     /** Whether a rule that is not enforced names the VM. */
-    boolean hasWishes(VmId vm) {
+    boolean hasPreferences(VmId vm) {
         return ratherApart.rules.containsKey(vm)
                 || ratherTogether.rules.containsKey(vm)
                 || (hasWideRules() && wide.naming(vm).stream().anyMatch(rule -> !rule.enforced()));

@@ -1,9 +1,9 @@
 package io.drover.engine.placement;
 
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -78,7 +78,7 @@ public final class Balancer {
     public void grantWishes() {
         for (NodeId node : hosts.stream().map(Host::id).toList()) {
             movable.apply(node).stream()
-                    .filter(vm -> Placement.hasWishes(vm, affinity) && !affinity.isGrouped(vm.id()))
+                    .filter(vm -> Placement.hasPreferences(vm, affinity) && !affinity.isGrouped(vm.id()))
                     .filter(vm -> host(node).vms().contains(vm.id()))
                     .sorted(VmSpec.MOST_IMPORTANT_FIRST)
                     .forEach(vm -> grantWish(vm, host(node)));
@@ -91,7 +91,7 @@ public final class Balancer {
         }
         // One that never fails back moves only for its rules.
         VmSpec wishing = vm.failback() == FailbackMode.NONE ? vm.withPreferredOwners(List.of()) : vm;
-        Placement.better(Party.of(wishing), source.id(), all(), affinity).stream()
+        Placement.better(PlacementGroup.of(wishing), source.id(), all(), affinity).stream()
                 .filter(target -> !has(PlanChecker.Move::source, target))
                 .filter(target -> mayAdd(new PlanChecker.Move(vm, source.id(), target.id())))
                 .findFirst()
@@ -205,9 +205,9 @@ public final class Balancer {
     }
 
     private boolean suits(VmSpec vm, Host source, Host target) {
-        Wishes wishes = new Wishes(Party.of(vm), all(), affinity);
+        Preferences preferences = new Preferences(PlacementGroup.of(vm), all(), affinity);
         return Placement.preferenceRank(vm, target.id()) <= Placement.preferenceRank(vm, source.id())
-                && wishes.displeasure(target) <= wishes.displeasure(source)
+                && preferences.displeasure(target) <= preferences.displeasure(source)
                 && Placement.objections(vm, all(), affinity).apply(target).isEmpty();
     }
 

@@ -1,8 +1,8 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
 import java.util.List;
 
 /** A placement decision for a VM. */

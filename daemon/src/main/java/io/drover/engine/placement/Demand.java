@@ -1,9 +1,9 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -14,11 +14,11 @@ import java.util.stream.Collectors;
 /**
  * A party of VMs that needs a host. No open host may have any of them yet.
  *
- * @param party its first VM is the most important one
+ * @param group its first VM is the most important one
  * @param barred hosts to exclude even if open
  * @param only the acceptable hosts; empty for any
  */
-public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
+public record Demand(PlacementGroup group, Set<NodeId> barred, Set<NodeId> only) {
 
     public Demand {
         barred = Set.copyOf(barred);
@@ -34,7 +34,7 @@ public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
                 groups.computeIfAbsent(affinity.group(vm.id()).first(), unused -> new ArrayList<>())
                         .add(vm);
             } else {
-                demands.add(new Demand(Party.of(vm), Set.of(), Set.of()));
+                demands.add(new Demand(PlacementGroup.of(vm), Set.of(), Set.of()));
             }
         }
         groups.forEach((first, movers) -> {
@@ -44,14 +44,14 @@ public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
                     .filter(host -> affinity.group(first).stream().anyMatch(host.vms()::contains))
                     .map(Host::id)
                     .collect(Collectors.toSet());
-            demands.add(new Demand(new Party(movers, Set.of()), Set.of(), anchors));
+            demands.add(new Demand(new PlacementGroup(movers, Set.of()), Set.of(), anchors));
         });
         return demands;
     }
 
     /** Returns the VM that names the party. */
     public VmSpec first() {
-        return party.movers().get(0);
+        return group.movers().get(0);
     }
 
     Priority priority() {
@@ -59,7 +59,7 @@ public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
     }
 
     long memory() {
-        return party.memory();
+        return group.memory();
     }
 
     boolean allows(Host host) {
@@ -69,7 +69,7 @@ public record Demand(Party party, Set<NodeId> barred, Set<NodeId> only) {
     /** Whether any host with room will do. */
     boolean isUnbound(Affinity affinity) {
         VmSpec vm = first();
-        return party.movers().size() == 1
+        return group.movers().size() == 1
                 && barred.isEmpty()
                 && only.isEmpty()
                 && vm.possibleOwners().isEmpty()

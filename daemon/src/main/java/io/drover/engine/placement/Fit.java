@@ -1,11 +1,11 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.vm.VmSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +21,7 @@ import java.util.Set;
  */
 final class Fit {
 
-    private final Party party;
+    private final PlacementGroup group;
     private final Affinity affinity;
     private final Set<NodeId> barred;
     private final List<WideRule> wideRules;
@@ -32,24 +32,24 @@ final class Fit {
      * @param hosts all hosts, closed ones included
      * @param barred hosts to exclude even if open
      */
-    Fit(Party party, Collection<Host> hosts, Affinity affinity, Set<NodeId> barred) {
-        this.party = party;
+    Fit(PlacementGroup group, Collection<Host> hosts, Affinity affinity, Set<NodeId> barred) {
+        this.group = group;
         this.affinity = affinity;
         this.barred = barred;
-        this.wideRules = WideRule.of(party, hosts, affinity, true);
+        this.wideRules = WideRule.of(group, hosts, affinity, true);
     }
 
     /** Returns why a host cannot take the party, or empty if it can. */
     Optional<Obstacle> refusal(Host host) {
         return hindrance(host, true)
-                .or(() -> lackOfRoom(party.newTo(host), host))
+                .or(() -> lackOfRoom(group.newTo(host), host))
                 .map(found -> found.at(host.id())
-                        .holding(found.vm().orElse(party.movers().get(0).id())));
+                        .holding(found.vm().orElse(group.movers().get(0).id())));
     }
 
     /** Returns whether a host could take the party if other VMs left it. */
     boolean suitsIfEmpty(Host host) {
-        return party.memory() <= host.memoryTotal() && hindrance(host, false).isEmpty();
+        return group.memory() <= host.memoryTotal() && hindrance(host, false).isEmpty();
     }
 
     /** Returns whether a host could take the party if it had room. */
@@ -64,10 +64,10 @@ final class Fit {
         if (barred.contains(host.id())) {
             return Optional.of(Obstacles.passedOver());
         }
-        for (VmSpec vm : party.movers()) {
+        for (VmSpec vm : group.movers()) {
             Optional<Obstacle> objection = objection(vm, host, countsRivals);
             if (objection.isPresent() && !host.vms().contains(vm.id())) {
-                return party.movers().size() == 1
+                return group.movers().size() == 1
                         ? objection
                         : Optional.of(
                                 Obstacles.ofMember(vm.id(), objection.get()).holding(vm.id()));
@@ -93,7 +93,7 @@ final class Fit {
                 && (guests == 0 || (host.cpusFree() >= cpus && host.guests() + guests <= host.guestsMax()));
     }
 
-    private Optional<Obstacle> lackOfRoom(Party newcomers, Host host) {
+    private Optional<Obstacle> lackOfRoom(PlacementGroup newcomers, Host host) {
         long needed = newcomers.memory();
         int guests = newcomers.movers().size();
         if (hasRoom(host, needed, newcomers.cpus(), guests)) {
@@ -108,7 +108,7 @@ final class Fit {
         if (host.memoryFree() >= needed) {
             return Optional.of(Obstacles.noProcessors());
         }
-        return Optional.of(Obstacles.noMemory(host.memoryFree(), needed, party.movers()));
+        return Optional.of(Obstacles.noMemory(host.memoryFree(), needed, group.movers()));
     }
 
     /** Returns why a host cannot run a VM, whatever else it has. */
@@ -131,7 +131,7 @@ final class Fit {
             if (host.vms().contains(name) || host.leaving().contains(name)) {
                 return Optional.of(Obstacles.tooNear(other.getValue(), RuleScope.HOST, name));
             }
-            if (party.has(name)) {
+            if (group.has(name)) {
                 return Optional.of(Obstacles.contradiction(other.getValue(), name));
             }
         }

@@ -1,14 +1,14 @@
 package io.drover.engine.placement;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAbilities;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
 import io.drover.model.PersistentSet;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -1,7 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -88,21 +88,21 @@ final class Layout {
     }
 
     Fit fit(Demand demand) {
-        return new Fit(demand.party(), affinity.hasWideRules() ? hosts() : List.of(), affinity, demand.barred());
+        return new Fit(demand.group(), affinity.hasWideRules() ? hosts() : List.of(), affinity, demand.barred());
     }
 
     /** Returns whether a host can take a demand now. */
     static boolean takes(Host host, Demand demand, Fit fit) {
-        Party party = demand.party();
-        return Fit.hasRoom(host, party.memory(), party.cpus(), party.movers().size())
+        PlacementGroup group = demand.group();
+        return Fit.hasRoom(host, group.memory(), group.cpus(), group.movers().size())
                 && demand.allows(host)
                 && fit.suits(host);
     }
 
     /** Returns the host that {@link Placement} would choose. Without wishes, the first few hosts decide it. */
     Optional<Host> emptiest(Demand demand) {
-        if (!Wishes.areNone(demand.party(), affinity)) {
-            return takers(demand).stream().min(wishes(demand).spreading());
+        if (!Preferences.areNone(demand.group(), affinity)) {
+            return takers(demand).stream().min(preferences(demand).spreading());
         }
         Fit fit = fit(demand);
         long memory = demand.memory();
@@ -128,8 +128,8 @@ final class Layout {
 
     /** Returns the host that suits a demand best and has the least memory left afterwards. */
     Optional<Host> tightest(Demand demand) {
-        if (!Wishes.areNone(demand.party(), affinity)) {
-            return takers(demand).stream().min(wishes(demand).order().thenComparingLong(Host::memoryFree));
+        if (!Preferences.areNone(demand.group(), affinity)) {
+            return takers(demand).stream().min(preferences(demand).order().thenComparingLong(Host::memoryFree));
         }
         looks += open.length;
         Fit fit = fit(demand);
@@ -151,14 +151,14 @@ final class Layout {
         return Arrays.stream(open).filter(host -> takes(host, demand, fit)).toList();
     }
 
-    Wishes wishes(Demand demand) {
-        return new Wishes(demand.party(), affinity.hasWideRules() ? hosts() : List.of(), affinity);
+    Preferences preferences(Demand demand) {
+        return new Preferences(demand.group(), affinity.hasWideRules() ? hosts() : List.of(), affinity);
     }
 
     /** Puts a party on an open host, which must be given in its current state. */
-    void put(Party party, Host host) {
+    void put(PlacementGroup group, Host host) {
         Host next = host;
-        for (VmSpec vm : party.movers()) {
+        for (VmSpec vm : group.movers()) {
             next = next.with(vm);
         }
         change(host, next);

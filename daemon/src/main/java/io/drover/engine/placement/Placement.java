@@ -2,11 +2,11 @@ package io.drover.engine.placement;
 
 import io.drover.engine.placement.Choice.Chosen;
 import io.drover.engine.placement.Choice.Nowhere;
-import io.drover.model.ByteCount;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.text.ByteCount;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -16,7 +16,7 @@ import java.util.function.Function;
 
 /**
  * Chooses a host for one party of VMs and explains the choice: among the hosts that {@link Fit}, the one that its
- * {@link Wishes} put first. {@link Planner} uses the same two for many parties at once. Deterministic.
+ * {@link Preferences} put first. {@link Planner} uses the same two for many parties at once. Deterministic.
  */
 public final class Placement {
 
@@ -30,7 +30,7 @@ public final class Placement {
      * @param wanted the only acceptable host; empty for any
      */
     public static Choice choose(VmSpec vm, Collection<Host> hosts, Set<NodeId> barred, Optional<NodeId> wanted) {
-        return choose(Party.of(vm), hosts, Affinity.NONE, barred, wanted);
+        return choose(PlacementGroup.of(vm), hosts, Affinity.NONE, barred, wanted);
     }
 
     /**
@@ -41,19 +41,23 @@ public final class Placement {
      * @param wanted the only acceptable host; empty for any
      */
     public static Choice choose(
-            Party party, Collection<Host> hosts, Affinity affinity, Set<NodeId> barred, Optional<NodeId> wanted) {
-        return choose(party, hosts, hosts, affinity, barred, wanted);
+            PlacementGroup group,
+            Collection<Host> hosts,
+            Affinity affinity,
+            Set<NodeId> barred,
+            Optional<NodeId> wanted) {
+        return choose(group, hosts, hosts, affinity, barred, wanted);
     }
 
     /** Chooses among some of the hosts. The others only tell where the party's partners are. */
     public static Choice choose(
-            Party party,
+            PlacementGroup group,
             Collection<Host> candidates,
             Collection<Host> hosts,
             Affinity affinity,
             Set<NodeId> barred,
             Optional<NodeId> wanted) {
-        Fit fit = new Fit(party, hosts, affinity, barred);
+        Fit fit = new Fit(group, hosts, affinity, barred);
         List<Obstacle> refusals = new ArrayList<>();
         List<Host> open = new ArrayList<>();
         for (Host host : candidates) {
@@ -61,22 +65,22 @@ public final class Placement {
                 fit.refusal(host).ifPresentOrElse(refusals::add, () -> open.add(host));
             }
         }
-        Optional<Host> best = open.stream().min(new Wishes(party, hosts, affinity).spreading());
+        Optional<Host> best = open.stream().min(new Preferences(group, hosts, affinity).spreading());
         if (best.isEmpty()) {
             return new Nowhere(refusals);
         }
-        return new Chosen(best.get().id(), why(party, best.get(), open.size(), wanted.isPresent()));
+        return new Chosen(best.get().id(), why(group, best.get(), open.size(), wanted.isPresent()));
     }
 
     /** Returns a function that says why one of the hosts cannot take a VM, or gives empty if it can. */
     public static Function<Host, Optional<Obstacle>> objections(VmSpec vm, Collection<Host> hosts, Affinity affinity) {
-        Fit fit = new Fit(Party.of(vm), hosts, affinity, Set.of());
+        Fit fit = new Fit(PlacementGroup.of(vm), hosts, affinity, Set.of());
         return fit::refusal;
     }
 
     /** Returns whether some host could take a demand if other VMs left it. */
     public static boolean isPossible(Demand demand, List<Host> hosts, Affinity affinity) {
-        Fit fit = new Fit(demand.party(), hosts, affinity, demand.barred());
+        Fit fit = new Fit(demand.group(), hosts, affinity, demand.barred());
         return hosts.stream().anyMatch(host -> demand.allows(host) && fit.suitsIfEmpty(host));
     }
 
@@ -84,21 +88,22 @@ public final class Placement {
      * Returns the hosts that can take a party and serve its wishes better than its own, best first: by the rules that
      * are not enforced, and then by its preferred owners.
      */
-    public static List<Host> better(Party party, NodeId own, List<Host> hosts, Affinity affinity) {
-        Wishes wishes = new Wishes(party, hosts, affinity);
-        Fit fit = new Fit(party, hosts, affinity, Set.of(own));
+    public static List<Host> better(PlacementGroup group, NodeId own, List<Host> hosts, Affinity affinity) {
+        Preferences preferences = new Preferences(group, hosts, affinity);
+        Fit fit = new Fit(group, hosts, affinity, Set.of(own));
         return hosts.stream()
                 .filter(host -> host.id().equals(own))
-                .flatMap(source -> hosts.stream().filter(host -> wishes.asked().compare(host, source) < 0))
+                .flatMap(source ->
+                        hosts.stream().filter(host -> preferences.asked().compare(host, source) < 0))
                 .filter(host -> host.health() == HealthLevel.HEALTHY
                         && fit.refusal(host).isEmpty())
-                .sorted(wishes.spreading())
+                .sorted(preferences.spreading())
                 .toList();
     }
 
     /** Returns whether a VM would rather be on some hosts than on others. */
-    public static boolean hasWishes(VmSpec vm, Affinity affinity) {
-        return !Wishes.areNone(Party.of(vm), affinity) || affinity.isGrouped(vm.id());
+    public static boolean hasPreferences(VmSpec vm, Affinity affinity) {
+        return !Preferences.areNone(PlacementGroup.of(vm), affinity) || affinity.isGrouped(vm.id());
     }
 
     /** Returns a node's rank among the preferred owners. Unlisted nodes rank last. */
@@ -108,20 +113,20 @@ public final class Placement {
     }
 
     /** Returns the sum of a node's ranks for a party. Lower is better. */
-    public static int preferenceRank(Party party, NodeId node) {
+    public static int preferenceRank(PlacementGroup group, NodeId node) {
         int sum = 0;
-        for (VmSpec vm : party.movers()) {
+        for (VmSpec vm : group.movers()) {
             sum += preferenceRank(vm, node);
         }
         return sum;
     }
 
-    private static String why(Party party, Host host, int candidates, boolean asked) {
+    private static String why(PlacementGroup group, Host host, int candidates, boolean asked) {
         if (asked) {
             return "as requested";
         }
         boolean preferred =
-                party.movers().stream().anyMatch(vm -> vm.preferredOwners().contains(host.id()));
+                group.movers().stream().anyMatch(vm -> vm.preferredOwners().contains(host.id()));
         String rank = candidates == 1 ? "the only host that fits" : "chosen from " + candidates + " eligible hosts";
         return (preferred ? "a preferred owner, " : "") + rank + ", with " + ByteCount.text(host.memoryFree())
                 + " free";

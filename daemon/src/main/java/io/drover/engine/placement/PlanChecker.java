@@ -1,13 +1,13 @@
 package io.drover.engine.placement;
 
-import io.drover.model.AffinityRule;
-import io.drover.model.ByteCount;
 import io.drover.model.NodeId;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -2,7 +2,7 @@ package io.drover.engine.placement;
 
 import io.drover.engine.placement.Solution.Placed;
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -33,7 +33,7 @@ public final class Planner {
     private static final int SEARCH_SHARE = 100;
 
     private static final Comparator<Demand> MOST_IMPORTANT_FIRST =
-            Comparator.comparing(Demand::party, Party.MOST_IMPORTANT_FIRST);
+            Comparator.comparing(Demand::group, PlacementGroup.MOST_IMPORTANT_FIRST);
 
     private final List<Host> hosts;
     private final Affinity affinity;
@@ -61,7 +61,7 @@ public final class Planner {
         for (Demand demand : sorted(demands, MOST_IMPORTANT_FIRST)) {
             Optional<Host> host = layout.emptiest(demand);
             if (host.isPresent()) {
-                layout.put(demand.party(), host.get());
+                layout.put(demand.group(), host.get());
                 placed.add(new Placed(demand, host.get().id()));
             } else {
                 left.add(demand);
@@ -136,7 +136,7 @@ public final class Planner {
     /** Returns an upper bound on the number of hosts that a demand accepts. */
     private static int choices(Demand demand) {
         int fewest = demand.only().isEmpty() ? Integer.MAX_VALUE : demand.only().size();
-        for (VmSpec vm : demand.party().movers()) {
+        for (VmSpec vm : demand.group().movers()) {
             fewest = vm.possibleOwners().isEmpty()
                     ? fewest
                     : Math.min(fewest, vm.possibleOwners().size());
@@ -151,10 +151,10 @@ public final class Planner {
         }
         Demand demand = demands.get(placed.size());
         List<Host> takers = new ArrayList<>(layout.takers(demand));
-        takers.sort(layout.wishes(demand).order().thenComparingLong(Host::memoryFree));
+        takers.sort(layout.preferences(demand).order().thenComparingLong(Host::memoryFree));
         for (int i = 0; i < takers.size() && layout.looks() < effort / SEARCH_SHARE; i++) {
             int mark = layout.mark();
-            layout.put(demand.party(), takers.get(i));
+            layout.put(demand.group(), takers.get(i));
             placed.add(new Placed(demand, takers.get(i).id()));
             if (search(layout, demands, placed)) {
                 return true;
@@ -171,7 +171,7 @@ public final class Planner {
         for (Demand demand : Stream.concat(admitted.stream(), surplus.stream()).toList()) {
             Optional<Host> host = layout.tightest(demand).or(() -> maker.makeRoom(demand));
             if (host.isPresent()) {
-                layout.put(demand.party(), host.get());
+                layout.put(demand.group(), host.get());
                 placed.add(new Placed(demand, host.get().id()));
             } else {
                 left.add(demand);

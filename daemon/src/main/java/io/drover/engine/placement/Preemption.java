@@ -1,7 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -41,7 +41,7 @@ public record Preemption(Host host, List<VmSpec> victims) {
      */
     public static Optional<Preemption> find(
             Demand demand, List<Host> hosts, Affinity affinity, Function<NodeId, List<VmSpec>> stoppable) {
-        Fit fit = new Fit(demand.party(), hosts, affinity, demand.barred());
+        Fit fit = new Fit(demand.group(), hosts, affinity, demand.barred());
         return hosts.stream()
                 .filter(host -> demand.allows(host) && fit.suitsIfEmpty(host))
                 .flatMap(host -> on(host, demand, fit, stoppable.apply(host.id())).stream())

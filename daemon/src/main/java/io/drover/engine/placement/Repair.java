@@ -2,7 +2,7 @@ package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;

@@ -41,9 +41,10 @@ record RepairUnit(List<Piece> members, List<Option> options) {
     }
 
     static RepairUnit of(List<Piece> members, List<Host> hosts, Affinity affinity) {
-        Party party = new Party(members.stream().map(Piece::vm).toList(), Set.of());
+        PlacementGroup group =
+                new PlacementGroup(members.stream().map(Piece::vm).toList(), Set.of());
         List<Option> moved = new ArrayList<>();
-        Comparator<Host> bestFirst = new Wishes(party, hosts, affinity).spreading();
+        Comparator<Host> bestFirst = new Preferences(group, hosts, affinity).spreading();
         hosts.stream()
                 .filter(host -> mayHave(host, members))
                 .sorted(bestFirst)
@@ -80,7 +81,8 @@ record RepairUnit(List<Piece> members, List<Option> options) {
 
     private static boolean mayHave(Host host, List<Piece> members) {
         // Only memory is passed on from one move to the next.
-        Party newcomers = new Party(members.stream().map(Piece::vm).toList(), Set.of()).newTo(host);
+        PlacementGroup newcomers =
+                new PlacementGroup(members.stream().map(Piece::vm).toList(), Set.of()).newTo(host);
         if (!Fit.hasRoom(
                 host, Long.MIN_VALUE, newcomers.cpus(), newcomers.movers().size())) {
             return false;

@@ -3,7 +3,7 @@ package io.drover.engine.placement;
 import io.drover.engine.placement.Solution.Shift;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -35,7 +35,7 @@ final class RoomMaker {
     private final List<Shift> shifts = new ArrayList<>();
 
     /** The parties for which no room was found although any host would have done. Larger ones need not be tried. */
-    private final List<Party> hopeless = new ArrayList<>();
+    private final List<PlacementGroup> hopeless = new ArrayList<>();
 
     private record Cost(int moves, long bytes) {
 
@@ -59,14 +59,14 @@ final class RoomMaker {
         if (layout.looks() > effort
                 || demand.memory() > layout.memoryFree()
                 || hopeless.stream()
-                        .anyMatch(party -> party.memory() <= demand.memory()
-                                && party.cpus() <= demand.party().cpus())) {
+                        .anyMatch(group -> group.memory() <= demand.memory()
+                                && group.cpus() <= demand.group().cpus())) {
             return Optional.empty();
         }
         VmId beneficiary = demand.first().id();
         Optional<Host> host = cheapest(demand, beneficiary, false).or(() -> cheapest(demand, beneficiary, true));
         if (host.isEmpty() && demand.isUnbound(layout.affinity())) {
-            hopeless.add(demand.party());
+            hopeless.add(demand.group());
         }
         return host;
     }
@@ -123,11 +123,11 @@ final class RoomMaker {
         for (boolean chains : mayChain ? List.of(false, true) : List.of(false)) {
             Set<Long> failed = new HashSet<>();
             for (VmSpec vm : candidates) {
-                boolean isUnbound = new Demand(Party.of(vm), Set.of(), Set.of()).isUnbound(layout.affinity());
+                boolean isUnbound = new Demand(PlacementGroup.of(vm), Set.of(), Set.of()).isUnbound(layout.affinity());
                 if (isUnbound && !failed.add(vm.memory())) {
                     continue;
                 }
-                Demand aside = new Demand(Party.of(vm), Set.of(host.id()), Set.of());
+                Demand aside = new Demand(PlacementGroup.of(vm), Set.of(host.id()), Set.of());
                 Optional<Host> target = chains ? cheapest(aside, beneficiary, false) : layout.tightest(aside);
                 if (target.isPresent()) {
                     make(new Shift(
@@ -148,7 +148,7 @@ final class RoomMaker {
         here.removeIf(vm -> !host.vms().contains(vm.id()));
         if (!layout.fit(demand).suits(host)) {
             here.removeIf(
-                    vm -> layout.affinity().apartFrom(vm.id()).keySet().stream().noneMatch(demand.party()::has));
+                    vm -> layout.affinity().apartFrom(vm.id()).keySet().stream().noneMatch(demand.group()::has));
             return here;
         }
         long lack = demand.memory() - host.memoryFree();
@@ -170,7 +170,7 @@ final class RoomMaker {
     private void make(Shift shift) {
         PlanChecker.Move move = shift.move();
         layout.remove(move.vm(), layout.host(move.source()));
-        layout.put(Party.of(move.vm()), layout.host(move.target()));
+        layout.put(PlacementGroup.of(move.vm()), layout.host(move.target()));
         shifts.add(shift);
     }
 }

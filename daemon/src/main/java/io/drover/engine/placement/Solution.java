@@ -1,8 +1,8 @@
 package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
+import io.drover.model.vm.Priority;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
@@ -44,7 +44,7 @@ public record Solution(List<Shift> shifts, List<Placed> placed, List<Demand> lef
     private int[] leftByPriority() {
         return Stream.of(Priority.values())
                 .mapToInt(priority -> (int) left.stream()
-                        .flatMap(demand -> demand.party().movers().stream())
+                        .flatMap(demand -> demand.group().movers().stream())
                         .filter(vm -> vm.priority() == priority)
                         .count())
                 .toArray();

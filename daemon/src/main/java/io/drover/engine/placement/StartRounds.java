@@ -1,7 +1,7 @@
 package io.drover.engine.placement;
 
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -38,7 +38,7 @@ public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner
         for (Solution.Placed placed : first.placed()) {
             if (names(placed.demand()).anyMatch(awaited::contains)) {
                 open.remove(placed.demand());
-                for (VmSpec vm : placed.demand().party().movers()) {
+                for (VmSpec vm : placed.demand().group().movers()) {
                     after.replaceAll(host -> host.id().equals(placed.target()) ? host.with(vm) : host);
                 }
             }
@@ -63,10 +63,10 @@ public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner
     }
 
     private static Stream<VmId> names(Demand demand) {
-        return demand.party().movers().stream().map(VmSpec::id);
+        return demand.group().movers().stream().map(VmSpec::id);
     }
 
     private static Stream<VmId> dependencies(Demand demand) {
-        return demand.party().movers().stream().flatMap(vm -> vm.startAfter().stream());
+        return demand.group().movers().stream().flatMap(vm -> vm.startAfter().stream());
     }
 }

@@ -2,7 +2,7 @@ package io.drover.engine.placement;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -54,7 +54,7 @@ public final class Victims {
                 .forEach(demand -> layout.tightest(demand)
                         .or(() -> clear(layout, demand, node -> stoppable.apply(demand, node)))
                         .ifPresent(host -> {
-                            layout.put(demand.party(), host);
+                            layout.put(demand.group(), host);
                             placed.add(demand);
                         }));
         spare();

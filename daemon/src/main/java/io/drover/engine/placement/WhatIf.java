@@ -1,10 +1,10 @@
 package io.drover.engine.placement;
 
-import io.drover.model.FailureImpact;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.FailureImpact;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -103,17 +103,17 @@ public final class WhatIf {
                             placed.demand().priority(), own -> rival(plan, later.get(0), own, preemptible))
                     .or(() -> successor(placed.demand(), plan, later));
             Prospect prospect = new Prospect(new Choice.Chosen(placed.target(), ""), false, rival);
-            placed.demand().party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
+            placed.demand().group().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         });
         for (Demand demand : plan.left()) {
-            Fit fit = new Fit(demand.party(), plan.hosts(), affinity, Set.of());
+            Fit fit = new Fit(demand.group(), plan.hosts(), affinity, Set.of());
             Choice nowhere = new Choice.Nowhere(plan.hosts().stream()
                     .filter(demand::allows)
                     .sorted(Comparator.comparing(Host::id))
                     .flatMap(host -> fit.refusal(host).stream())
                     .toList());
             Prospect prospect = new Prospect(nowhere, isBound(demand, plan.hosts()), Optional.empty());
-            demand.party().movers().forEach(vm -> prospects.put(vm.id(), prospect));
+            demand.group().movers().forEach(vm -> prospects.put(vm.id(), prospect));
         }
         return prospects;
     }
@@ -161,10 +161,10 @@ public final class WhatIf {
     }
 
     private boolean isBound(Demand demand, List<Host> rest) {
-        List<VmSpec> bare = demand.party().movers().stream()
+        List<VmSpec> bare = demand.group().movers().stream()
                 .map(vm -> VmSpec.of(vm.id(), vm.memory()).withPossibleOwners(vm.possibleOwners()))
                 .toList();
-        Fit fit = new Fit(new Party(bare, Set.of()), rest, affinity, Set.of());
+        Fit fit = new Fit(new PlacementGroup(bare, Set.of()), rest, affinity, Set.of());
         return rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host.cleaned()));
     }
 
@@ -205,7 +205,7 @@ public final class WhatIf {
         List<VmSpec> barred = new ArrayList<>();
         plan.left()
                 .forEach(demand -> (isBarred(demand, plan.hosts()) ? barred : homeless)
-                        .addAll(demand.party().movers()));
+                        .addAll(demand.group().movers()));
         return new FailureImpact(nodes, homeless, barred, free(plan), true);
     }
 
@@ -234,7 +234,7 @@ public final class WhatIf {
         List<VmSpec> free = new ArrayList<>();
         for (VmSpec vm : vms) {
             if (vm.traits().pin().isPresent()) {
-                demands.add(new Demand(Party.of(vm), Set.of(), Set.of()));
+                demands.add(new Demand(PlacementGroup.of(vm), Set.of(), Set.of()));
             } else {
                 free.add(vm);
             }
@@ -256,7 +256,7 @@ public final class WhatIf {
 
     /** Returns whether more room on the remaining hosts would not help. */
     private boolean isBarred(Demand demand, List<Host> rest) {
-        Fit fit = new Fit(demand.party(), rest, affinity, Set.of());
+        Fit fit = new Fit(demand.group(), rest, affinity, Set.of());
         return rest.stream().anyMatch(host -> host.closed().isEmpty())
                 && rest.stream().noneMatch(host -> demand.allows(host) && fit.suits(host));
     }

@@ -1,11 +1,11 @@
 package io.drover.engine.placement;
 
-import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Racks;
 import io.drover.model.VmId;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -20,20 +20,20 @@ import java.util.TreeMap;
 record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
 
     /** Returns the enforced or the other wide rules that name a member of the party. */
-    static List<WideRule> of(Party party, Collection<Host> hosts, Affinity affinity, boolean enforced) {
+    static List<WideRule> of(PlacementGroup group, Collection<Host> hosts, Affinity affinity, boolean enforced) {
         if (!affinity.hasWideRules()) {
             return List.of();
         }
-        return party.movers().stream()
+        return group.movers().stream()
                 .flatMap(vm -> affinity.wideRules(vm.id()).stream())
                 .filter(rule -> rule.enforced() == enforced)
                 .distinct()
-                .map(rule -> new WideRule(rule, affinity.racks(), partners(rule, party, hosts)))
+                .map(rule -> new WideRule(rule, affinity.racks(), partners(rule, group, hosts)))
                 .toList();
     }
 
     /** A VM must be avoided wherever it may run. It attracts others only where it will stay. */
-    private static Map<NodeId, VmId> partners(AffinityRule rule, Party party, Collection<Host> hosts) {
+    private static Map<NodeId, VmId> partners(AffinityRule rule, PlacementGroup group, Collection<Host> hosts) {
         boolean separates = rule.kind() == AffinityRule.Kind.SEPARATE;
         Map<NodeId, VmId> found = new TreeMap<>();
         for (Host host : hosts) {
@@ -41,7 +41,7 @@ record WideRule(AffinityRule rule, Racks racks, Map<NodeId, VmId> partners) {
                 boolean counts = separates
                         ? host.vms().contains(vm) || host.leaving().contains(vm)
                         : host.vms().contains(vm) && host.closed().isEmpty();
-                if (counts && !party.has(vm)) {
+                if (counts && !group.has(vm)) {
                     found.putIfAbsent(host.id(), vm);
                 }
             }

@@ -8,7 +8,7 @@ import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
 import io.drover.fencing.Secret;
 import io.drover.fencing.fenceagent.AgentRun.Result;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.drover.fencing.redfish;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.config.FencingConfig.Identity;
 import io.drover.fencing.PowerReading;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.platform.remote.RemoteText;
 import java.util.ArrayList;
 import java.util.HashSet;

@@ -19,7 +19,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.Shares;
+import io.drover.model.vm.Shares;
 import java.time.Clock;
 import java.time.Duration;
 import java.time.Instant;

@@ -26,11 +26,11 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskSpec;
-import io.drover.model.HostedVm;
-import io.drover.model.Survey;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsRole;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsRole;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.Collections;
@@ -273,7 +273,7 @@ public final class SmokeTest implements AutoCloseable {
 
     private String windowsCluster() {
         FailoverCluster cluster = new FailoverCluster(calls);
-        Optional<WindowsCluster> found = cluster.look(Map.of());
+        Optional<WindowsCluster> found = cluster.poll(Map.of());
         if (found.isEmpty()) {
             return "none";
         }

@@ -5,7 +5,7 @@ import static java.util.Map.entry;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskAccess;
+import io.drover.model.report.DiskAccess;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;

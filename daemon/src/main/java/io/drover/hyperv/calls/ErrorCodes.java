@@ -9,7 +9,7 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Objection;
-import io.drover.model.Severity;
+import io.drover.model.event.Severity;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -259,7 +259,7 @@ public final class HostCalls {
         long end = begun + within.toNanos();
         while (true) {
             long asked = System.nanoTime();
-            JobView view = look(job);
+            JobView view = poll(job);
             switch (view.stage()) {
                 case GONE -> {
                     return new JobEnd(false, List::of);
@@ -307,7 +307,7 @@ public final class HostCalls {
     }
 
     /** Polls a job. Broken responses are retried until the host has been silent for too long. */
-    public JobView look(CimReference job) {
+    public JobView poll(CimReference job) {
         long end = System.nanoTime() + SILENCE.toNanos();
         while (true) {
             try {

@@ -1,6 +1,6 @@
 package io.drover.hyperv.files;
 
-import io.drover.model.ByteCount;
+import io.drover.model.text.ByteCount;
 import java.io.IOException;
 
 /** Follows, and can cancel, the copying of files that may be as large as a VM's memory. */

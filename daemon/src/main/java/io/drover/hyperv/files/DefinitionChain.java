@@ -1,6 +1,6 @@
 package io.drover.hyperv.files;
 
-import io.drover.model.DefinitionPath;
+import io.drover.model.vm.DefinitionPath;
 import java.io.IOException;
 import java.util.HashSet;
 import java.util.Optional;

@@ -3,10 +3,10 @@ package io.drover.hyperv.files;
 import io.drover.hyperv.files.LargeFiles.Transfer;
 import io.drover.hyperv.files.ShareFiles.Stamp;
 import io.drover.hyperv.files.ShareFiles.Tolerance;
-import io.drover.model.DefinitionPath;
-import io.drover.model.Takeover;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -46,7 +46,7 @@ public final class DefinitionCopies {
      * @param host this host's computer name
      * @throws ShareFiles.InUse if a host writes to the VM's files, or may hand the VM over
      */
-    public DefinitionPath copy(DefinitionPath source, Takeover request, String host, CopyMonitor monitor)
+    public DefinitionPath copy(DefinitionPath source, DefinitionImport request, String host, CopyMonitor monitor)
             throws IOException {
         boolean isOwn = source.generation().equals(OptionalLong.of(request.generation()))
                 && Origin.of(files, source)
@@ -146,7 +146,7 @@ public final class DefinitionCopies {
     private List<String> idleDisks(VmSpec vm) throws IOException {
         List<String> all = vmFiles.disks(vm);
         // Nothing says which of its disks a VM shares with others.
-        if (!vm.traits().ties().contains(Tie.SHARED_DISK)) {
+        if (!vm.traits().mobilityLimits().contains(MobilityLimit.SHARED_DISK)) {
             for (String file : all) {
                 files.probe(file, Tolerance.READERS);
             }

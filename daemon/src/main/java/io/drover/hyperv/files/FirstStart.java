@@ -1,6 +1,6 @@
 package io.drover.hyperv.files;
 
-import io.drover.model.DefinitionPath;
+import io.drover.model.vm.DefinitionPath;
 import java.io.IOException;
 
 /** Whether a VM has started from a copied definition. Until it has, {@code GUID.unstarted} lies beside that copy. */

@@ -1,7 +1,7 @@
 package io.drover.hyperv.files;
 
-import io.drover.model.ByteCount;
-import io.drover.model.DefinitionPath;
+import io.drover.model.text.ByteCount;
+import io.drover.model.vm.DefinitionPath;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,9 +1,9 @@
 package io.drover.hyperv.files;
 
 import io.drover.hypervisor.Announcer;
-import io.drover.model.DefinitionPath;
-import io.drover.model.Grounds;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Grounds;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;

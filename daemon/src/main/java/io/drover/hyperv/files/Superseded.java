@@ -1,6 +1,6 @@
 package io.drover.hyperv.files;
 
-import io.drover.model.DefinitionPath;
+import io.drover.model.vm.DefinitionPath;
 import java.io.IOException;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -1,10 +1,10 @@
 package io.drover.hyperv.files;
 
 import io.drover.hyperv.files.LargeFiles.Transfer;
-import io.drover.model.DefinitionPath;
-import io.drover.model.DiskSpec;
-import io.drover.model.Shares;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.NoSuchFileException;

@@ -11,7 +11,7 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;

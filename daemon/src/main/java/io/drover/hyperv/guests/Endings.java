@@ -6,7 +6,7 @@ import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

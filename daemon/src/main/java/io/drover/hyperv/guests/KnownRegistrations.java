@@ -1,8 +1,8 @@
 package io.drover.hyperv.guests;
 
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
 import io.drover.platform.files.SharedFiles;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

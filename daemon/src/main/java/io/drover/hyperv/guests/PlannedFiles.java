@@ -6,7 +6,7 @@ import io.drover.hyperv.files.DiskNames;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import org.slf4j.Logger;

@@ -1,9 +1,9 @@
 package io.drover.hyperv.guests;
 
 import io.drover.hyperv.wsman.CimProperties;
-import io.drover.model.GuestState;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ReplicationState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
 
 /** Interprets the numbers in which Hyper-V reports replication. */
 public final class ReplicationCodes {

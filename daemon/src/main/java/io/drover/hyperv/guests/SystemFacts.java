@@ -1,9 +1,9 @@
 package io.drover.hyperv.guests;
 
-import io.drover.model.GuestState;
-import io.drover.model.ReplicationRole;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.Vitals;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;

@@ -1,6 +1,6 @@
 package io.drover.hyperv.guests;
 
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.util.Locale;
 import java.util.Set;
 

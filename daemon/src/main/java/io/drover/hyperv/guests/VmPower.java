@@ -10,8 +10,8 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.GuestState;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -43,12 +43,12 @@ public final class VmPower {
 
     private final HostCalls calls;
     private final Inventory inventory;
-    private final SharedLook all;
+    private final SharedPoll all;
 
     public VmPower(HostCalls calls, Inventory inventory) {
         this.calls = calls;
         this.inventory = inventory;
-        this.all = new SharedLook(inventory::byIdentifier);
+        this.all = new SharedPoll(inventory::byIdentifier);
     }
 
     /**

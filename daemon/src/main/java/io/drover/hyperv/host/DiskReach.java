@@ -12,7 +12,7 @@ import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskAccess;
+import io.drover.model.report.DiskAccess;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -99,10 +99,10 @@ public final class DiskReach {
 
     private DiskAccess outcome(String what, CimReference job) {
         long end = System.nanoTime() + LOOK.toNanos();
-        JobView view = calls.look(job);
+        JobView view = calls.poll(job);
         while (view.stage() == JobView.Stage.RUNNING) {
             HostCalls.pause(what, end);
-            view = calls.look(job);
+            view = calls.poll(job);
         }
         if (view.stage() != JobView.Stage.FAILED) {
             return view.stage() == JobView.Stage.SUCCEEDED ? DiskAccess.READ : DiskAccess.UNKNOWN;

@@ -2,8 +2,8 @@ package io.drover.hyperv.host;
 
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -2,7 +2,7 @@ package io.drover.hyperv.host;
 
 import io.drover.hyperv.files.ShareException;
 import io.drover.hyperv.files.ShareFiles;
-import io.drover.model.DiskAccess;
+import io.drover.model.report.DiskAccess;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;

@@ -8,8 +8,8 @@ import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -55,7 +55,7 @@ public final class SwitchHealth {
     }
 
     /** Reports switch problems. A failure is critical if clustered VMs need the switch. */
-    public synchronized List<HostFinding> look(Predicate<SystemFacts> clustered) {
+    public synchronized List<HostFinding> poll(Predicate<SystemFacts> clustered) {
         List<HostFinding> findings = new ArrayList<>();
         Uplinks uplinks = uplinks(findings);
         List<Switch> unhealthy = calls.list("the switches of the host", SWITCHES).stream()

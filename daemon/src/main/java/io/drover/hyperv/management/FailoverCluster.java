@@ -12,12 +12,12 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.FailbackMode;
-import io.drover.model.Priority;
-import io.drover.model.RoleRemoval;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
-import io.drover.model.WindowsRole;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.Priority;
+import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
+import io.drover.model.windows.WindowsRole;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -64,7 +64,7 @@ public final class FailoverCluster {
      *
      * @param names the names of this host's VMs, by GUID
      */
-    public Optional<WindowsCluster> look(Map<String, String> names) {
+    public Optional<WindowsCluster> poll(Map<String, String> names) {
         try {
             Optional<WindowsCluster> found =
                     cluster().map(row -> described(row.text("Name").orElse("?"), names));

@@ -1,30 +1,30 @@
 package io.drover.hyperv.management;
 
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.HypervFailovers;
+import io.drover.hyperv.failover.Retirement;
+import io.drover.hyperv.failover.ServiceRestart;
 import io.drover.hyperv.files.DiskNames;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskCounters;
-import io.drover.hyperv.takeover.HypervTakeovers;
-import io.drover.hyperv.takeover.Retirement;
-import io.drover.hyperv.takeover.ServiceRestart;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HostManagement;
-import io.drover.model.ClosedHandles;
-import io.drover.model.DiskSpec;
-import io.drover.model.HandleAccess;
-import io.drover.model.HostedVm;
-import io.drover.model.StorageFacts;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
-import io.drover.model.Vitals;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
-import io.drover.model.WindowsRole;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
+import io.drover.model.windows.WindowsRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -44,7 +44,7 @@ public final class HypervManagement implements HostManagement {
     private final FailoverCluster cluster;
     private final Surveyor surveyor;
     private final FileServers fileServers;
-    private final HypervTakeovers takeovers;
+    private final HypervFailovers failovers;
     private final ServiceRestart restart;
     private final Retirement retirement;
     private final Supplier<List<SystemFacts>> lastPoll;
@@ -60,8 +60,8 @@ public final class HypervManagement implements HostManagement {
             Connections connections,
             Definitions definitions,
             FileServers fileServers,
-            HypervTakeovers takeovers,
-            TakeoverParts parts,
+            HypervFailovers failovers,
+            FailoverParts parts,
             Supplier<List<SystemFacts>> lastPoll) {
         this.calls = calls;
         this.connections = connections;
@@ -69,7 +69,7 @@ public final class HypervManagement implements HostManagement {
         this.cluster = new FailoverCluster(calls);
         this.surveyor = new Surveyor(calls, inventory, connections, cluster);
         this.fileServers = fileServers;
-        this.takeovers = takeovers;
+        this.failovers = failovers;
         this.restart = new ServiceRestart(calls, inventory, parts);
         this.retirement = new Retirement(
                 calls,
@@ -155,13 +155,13 @@ public final class HypervManagement implements HostManagement {
     }
 
     @Override
-    public Takeover.Result takeOver(Takeover request) {
-        return takeovers.takeOver(request, surveyor.computer());
+    public DefinitionImport.Result copyDefinition(DefinitionImport request) {
+        return failovers.copyDefinition(request, surveyor.computer());
     }
 
     @Override
-    public Takeover.Result locate(VmSpec vm) {
-        return takeovers.locate(vm);
+    public DefinitionImport.Result locate(VmSpec vm) {
+        return failovers.locate(vm);
     }
 
     @Override
@@ -171,12 +171,12 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public void separate(VmSpec vm, long generation) {
-        takeovers.separate(vm, generation, surveyor.computer());
+        failovers.separate(vm, generation, surveyor.computer());
     }
 
     @Override
     public void tidy(VmSpec vm, long generation, Announcer acts) {
-        takeovers.tidy(vm, generation, acts);
+        failovers.tidy(vm, generation, acts);
     }
 
     @Override
@@ -186,7 +186,7 @@ public final class HypervManagement implements HostManagement {
 
     @Override
     public Optional<WindowsCluster> windowsCluster() {
-        return cluster.look(lastPoll.get().stream()
+        return cluster.poll(lastPoll.get().stream()
                 .collect(Collectors.toMap(SystemFacts::guid, each -> each.vm().value(), (one, other) -> one)));
     }
 

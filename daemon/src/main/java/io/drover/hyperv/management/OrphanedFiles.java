@@ -3,10 +3,10 @@ package io.drover.hyperv.management;
 import io.drover.hyperv.files.DiskNames;
 import io.drover.hyperv.smb.ComputerAccounts;
 import io.drover.hyperv.smb.UncPath;
-import io.drover.model.Care;
-import io.drover.model.DiskSpec;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -42,10 +42,10 @@ final class OrphanedFiles {
 
     /** Nothing says which of its disks a VM shares with others, so none of them counts as its own then. */
     private List<String> files() {
-        if (vm.degree() != Care.PROTECTED || vm.isUnleased()) {
+        if (vm.degree() != ProtectionLevel.PROTECTED || vm.isUnleased()) {
             return List.of();
         }
-        Stream<String> disks = vm.traits().ties().contains(Tie.SHARED_DISK)
+        Stream<String> disks = vm.traits().mobilityLimits().contains(MobilityLimit.SHARED_DISK)
                 ? Stream.empty()
                 : vm.disks().stream().map(DiskSpec::path);
         return Stream.concat(Stream.of(vm.definition()), disks).toList();

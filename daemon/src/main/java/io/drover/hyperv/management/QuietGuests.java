@@ -1,6 +1,6 @@
 package io.drover.hyperv.management;
 
-import io.drover.model.Vitals;
+import io.drover.model.vm.Vitals;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;

@@ -7,15 +7,15 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.DiskReach;
 import io.drover.hyperv.setup.ConfigurationVersions;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.HostedVm;
-import io.drover.model.Need;
-import io.drover.model.Shares;
-import io.drover.model.Survey;
-import io.drover.model.Tie;
-import io.drover.model.VmTraits;
-import io.drover.model.WindowsRole;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmTraits;
+import io.drover.model.windows.WindowsRole;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -160,24 +160,24 @@ public final class Surveyor {
         if (system.isStorageLost() || settings.definition(guid).isEmpty() || settings.startupMemory(guid) == 0) {
             return VmTraits.UNKNOWN;
         }
-        Map<Tie, Boolean> ties = Map.of(
-                Tie.ROLE,
+        Map<MobilityLimit, Boolean> mobilityLimits = Map.of(
+                MobilityLimit.ROLE,
                 isRole,
-                Tie.PASS_THROUGH_DISK,
+                MobilityLimit.PASS_THROUGH_DISK,
                 settings.hasPassThroughDisk(guid),
-                Tie.ASSIGNED_DEVICE,
+                MobilityLimit.ASSIGNED_DEVICE,
                 settings.hasAssignedDevice(guid),
-                Tie.LOCAL_FILES,
+                MobilityLimit.LOCAL_FILES,
                 !Shares.isShared(settings.definition(guid))
                         || !settings.disks(guid).stream().map(this::base).allMatch(Shares::isShared),
-                Tie.GPU_PARTITION,
+                MobilityLimit.GPU_PARTITION,
                 settings.hasGpuPartition(guid) && !host.migratesGpuPartitions(),
-                Tie.SHARED_DISK,
+                MobilityLimit.SHARED_DISK,
                 settings.hasSharedDisk(guid));
         return new VmTraits(
                 host.computer(),
                 settings.hasDynamicMemory(guid) ? settings.startupMemory(guid) : 0,
-                ties.keySet().stream().filter(ties::get).toList(),
+                mobilityLimits.keySet().stream().filter(mobilityLimits::get).toList(),
                 needs(system, settings, host),
                 0);
     }

@@ -16,8 +16,8 @@ import io.drover.hyperv.wsman.CimResult;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.model.MoveProgress;
 import io.drover.model.VmId;
+import io.drover.model.operation.MoveProgress;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -225,7 +225,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     private Runnable follow(CimReference begun) {
         CimReference job = begun;
         while (true) {
-            JobView view = source.calls().look(job);
+            JobView view = source.calls().poll(job);
             switch (view.stage()) {
                 case SUCCEEDED -> {
                     if (view.hasWarnings()) {

@@ -7,9 +7,9 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 

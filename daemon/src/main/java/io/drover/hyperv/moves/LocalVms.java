@@ -4,9 +4,9 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.model.GuestControl;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /**

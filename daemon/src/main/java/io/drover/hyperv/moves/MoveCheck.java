@@ -15,9 +15,9 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
-import io.drover.model.Severity;
-import io.drover.model.StoragePlan;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -156,7 +156,7 @@ final class MoveCheck {
 
     private List<Objection> outcome(CimReference job) {
         while (true) {
-            JobView view = source.calls().look(job);
+            JobView view = source.calls().poll(job);
             switch (view.stage()) {
                 case GONE -> {
                     return List.of(Objection.notKnown("the host has forgotten its own check", "ask once more"));

@@ -12,7 +12,7 @@ import io.drover.hyperv.setup.MoveTarget;
 import io.drover.hyperv.setup.MoveTrial;
 import io.drover.hyperv.setup.MoveTrial.Outcome;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -9,7 +9,7 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Reception;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.function.Supplier;

@@ -1,7 +1,7 @@
 package io.drover.hyperv.moves;
 
 import io.drover.hypervisor.HostFiles;
-import io.drover.model.HostPath;
+import io.drover.model.vm.HostPath;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;

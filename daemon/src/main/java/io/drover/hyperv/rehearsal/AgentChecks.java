@@ -10,7 +10,7 @@ import io.drover.hyperv.guests.Endings;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.rehearsal.AssumptionChecks.Inconclusive;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,17 +5,17 @@ import io.drover.engine.placement.Repair.Answer;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervConnection;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.ScratchRemovals;
-import io.drover.model.ScratchNames;
-import io.drover.model.Shares;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.Shares;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +47,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
 
     private final String node;
     private final HypervisorConfig.Hyperv config;
-    private final TakeoverParts parts;
+    private final FailoverParts parts;
     private final HostResults results;
     private final ScratchRemovals removals;
     private final Function<String, Optional<Objection>> limits;
@@ -74,7 +74,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
     public HostRehearsals(
             String node,
             HypervisorConfig.Hyperv config,
-            TakeoverParts parts,
+            FailoverParts parts,
             Path dataFolder,
             HostResults results,
             ScratchRemovals removals,
@@ -86,7 +86,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
     HostRehearsals(
             String node,
             HypervisorConfig.Hyperv config,
-            TakeoverParts parts,
+            FailoverParts parts,
             Path dataFolder,
             HostResults results,
             ScratchRemovals removals,

@@ -1,12 +1,12 @@
 package io.drover.hyperv.rehearsal;
 
-import io.drover.hyperv.takeover.Rehearsed;
+import io.drover.hyperv.failover.Rehearsed;
 import java.time.Instant;
 
 /**
  * What a rehearsal has shown of a host.
  *
- * @param share see {@link io.drover.model.Shares#of}
+ * @param share see {@link io.drover.model.vm.Shares#of}
  * @param build the host's version of Windows then
  * @param detail what has gone wrong; empty if nothing has
  */

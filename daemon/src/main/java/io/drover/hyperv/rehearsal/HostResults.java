@@ -1,10 +1,10 @@
 package io.drover.hyperv.rehearsal;
 
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
-import io.drover.model.Shares;
-import io.drover.model.VmSpec;
+import io.drover.hyperv.failover.Rehearsed;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;

@@ -1,7 +1,7 @@
 package io.drover.hyperv.rehearsal;
 
 import io.drover.hyperv.calls.HypervProblem;
-import io.drover.hyperv.takeover.ShareFailures;
+import io.drover.hyperv.failover.ShareFailures;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hypervisor.HypervisorException;
 import java.io.IOException;

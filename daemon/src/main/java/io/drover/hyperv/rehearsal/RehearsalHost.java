@@ -1,6 +1,6 @@
 package io.drover.hyperv.rehearsal;
 
-import io.drover.hyperv.takeover.Rehearsed;
+import io.drover.hyperv.failover.Rehearsed;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

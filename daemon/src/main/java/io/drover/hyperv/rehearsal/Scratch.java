@@ -1,11 +1,11 @@
 package io.drover.hyperv.rehearsal;
 
 import io.drover.hyperv.guests.Inventory;
-import io.drover.model.DefinitionPath;
-import io.drover.model.DiskSpec;
-import io.drover.model.ScratchNames;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Locale;
 

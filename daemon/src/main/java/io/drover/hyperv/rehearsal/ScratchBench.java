@@ -1,13 +1,13 @@
 package io.drover.hyperv.rehearsal;
 
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
-import io.drover.hyperv.takeover.TakeoverParts;
-import io.drover.model.GuestState;
-import io.drover.model.ScratchNames;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** The host and the scratch VMs that the checks of a {@link SingleHostRehearsal} share. Not thread-safe. */
@@ -27,7 +27,7 @@ final class ScratchBench {
             RehearsalHost.Readiness readiness,
             String tag,
             HostCalls calls,
-            TakeoverParts parts,
+            FailoverParts parts,
             AssumptionChecks checks) {
         this.host = host;
         this.readiness = readiness;

@@ -9,7 +9,7 @@ import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.InstanceText;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 
 /** Defines a small VM of generation 2 with one disk and no network. Blocks. */

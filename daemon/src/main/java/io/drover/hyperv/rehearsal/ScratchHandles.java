@@ -1,13 +1,13 @@
 package io.drover.hyperv.rehearsal;
 
 import io.drover.config.HypervisorConfig;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.files.ShareFiles;
 import io.drover.hyperv.smb.ComputerAccounts;
 import io.drover.hyperv.smb.SmbFileServer;
 import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.hyperv.smb.UncPath;
-import io.drover.hyperv.takeover.TakeoverParts;
-import io.drover.model.ClosedHandles;
+import io.drover.model.report.ClosedHandles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.StandardOpenOption;
@@ -22,10 +22,10 @@ final class ScratchHandles {
     private static final Logger LOG = LoggerFactory.getLogger(ScratchHandles.class);
 
     private final HypervisorConfig.Hyperv config;
-    private final TakeoverParts parts;
+    private final FailoverParts parts;
     private final SmbFileServers servers;
 
-    ScratchHandles(HypervisorConfig.Hyperv config, TakeoverParts parts) {
+    ScratchHandles(HypervisorConfig.Hyperv config, FailoverParts parts) {
         this.config = config;
         this.parts = parts;
         this.servers = SmbFileServers.of(config);

@@ -1,6 +1,6 @@
 package io.drover.hyperv.rehearsal;
 
-import io.drover.model.ScratchNames;
+import io.drover.model.vm.ScratchNames;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

@@ -4,6 +4,8 @@ import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.MoveSettings;
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.files.DiskNames;
 import io.drover.hyperv.files.FirstStart;
@@ -15,17 +17,15 @@ import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Answer;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.model.DefinitionPath;
-import io.drover.model.GuestControl;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.time.Duration;
@@ -49,7 +49,7 @@ final class ScratchWork implements AutoCloseable {
 
     private final HypervHypervisor adapter;
     private final HostManagement management;
-    private final TakeoverParts parts;
+    private final FailoverParts parts;
     private final ScratchClearing clearing;
     private final HostCalls calls;
     private final ScratchNote note;
@@ -61,10 +61,10 @@ final class ScratchWork implements AutoCloseable {
     /** @param shared the agent's. The rehearsal has an adapter of its own, to which no earlier result applies */
     ScratchWork(
             HypervisorConfig.Hyperv config,
-            TakeoverParts shared,
+            FailoverParts shared,
             ScratchClearing clearing,
             Consumer<WsmanExchange> wire) {
-        this.parts = new TakeoverParts(
+        this.parts = new FailoverParts(
                 shared.mounts(),
                 shared.files(),
                 new KnownRegistrations(Optional.empty(), shared.clock()),
@@ -217,8 +217,8 @@ final class ScratchWork implements AutoCloseable {
 
     private Scratch copy(Scratch vm) {
         long generation = vm.definition(note.folder()).number() + 1L;
-        Takeover.Result result = patience.whileCopying(
-                () -> management.takeOver(new Takeover(vm.spec(note.folder()), generation, false)));
+        DefinitionImport.Result result = patience.whileCopying(
+                () -> management.copyDefinition(new DefinitionImport(vm.spec(note.folder()), generation, false)));
         if (!result.whyInPlace().isEmpty()) {
             throw RehearsalFailure.hindered("its definition cannot be copied: " + result.whyInPlace());
         }
@@ -243,7 +243,8 @@ final class ScratchWork implements AutoCloseable {
             if (e.kind() != HypervisorException.Kind.COPYING) {
                 throw e;
             }
-            var unused = patience.whileCopying(() -> management.takeOver(new Takeover(spec, generation, false)));
+            var unused = patience.whileCopying(
+                    () -> management.copyDefinition(new DefinitionImport(spec, generation, false)));
             adapter.start(spec);
         }
     }

@@ -6,9 +6,9 @@ import io.drover.hyperv.assumptions.Assumption;
 import io.drover.hyperv.assumptions.AssumptionResult;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervConnection;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.management.HostOffers;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.ScratchRemovals;
@@ -26,7 +26,7 @@ public final class SingleHostRehearsal implements AutoCloseable {
     private final HostRehearsals host;
     private final HypervHypervisor adapter;
     private final HostCalls calls;
-    private final TakeoverParts parts;
+    private final FailoverParts parts;
     private final AssumptionChecks checks;
 
     /**
@@ -37,7 +37,7 @@ public final class SingleHostRehearsal implements AutoCloseable {
      */
     public SingleHostRehearsal(
             HypervisorConfig.Hyperv config,
-            TakeoverParts parts,
+            FailoverParts parts,
             Path stateFolder,
             ScratchRemovals removals,
             Consumer<WsmanExchange> wire,
@@ -66,7 +66,7 @@ public final class SingleHostRehearsal implements AutoCloseable {
     public void testHost(LocalMachine machine, Supplier<List<String>> smokeTest) {
         withBench(bench -> {
             new CallChecks(bench, adapter, machine).run(smokeTest);
-            new TakeoverChecks(bench).run();
+            new FailoverChecks(bench).run();
         });
     }
 

@@ -72,11 +72,11 @@ final class TrialMoves {
     }
 
     /** Takes the VM over, and compares it with what it was. */
-    String takeOver(RehearsalHost host, Portrait before) {
+    String failOver(RehearsalHost host, Portrait before) {
         return startAndCompare(host, ScratchAct.TAKE_OVER, before);
     }
 
-    /** Like {@link #takeOver}, for a definition that is already copied. */
+    /** Like {@link #failOver}, for a definition that is already copied. */
     String importCopy(RehearsalHost host, Portrait before) {
         return startAndCompare(host, ScratchAct.IMPORT, before);
     }

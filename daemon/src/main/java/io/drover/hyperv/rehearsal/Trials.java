@@ -1,12 +1,12 @@
 package io.drover.hyperv.rehearsal;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
-import io.drover.hyperv.takeover.Rehearsed;
-import io.drover.model.ScratchNames;
-import io.drover.model.Shares;
 import io.drover.model.text.DurationText;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.Shares;
 import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
@@ -96,7 +96,7 @@ public final class Trials {
 
     private void tryAll() {
         migrations();
-        boolean takesOver = takeovers();
+        boolean takesOver = failovers();
         Optional<Duration> watch = takesOver ? plan.watch() : Optional.empty();
         if (watch.isPresent()) {
             takesOver = deadHost();
@@ -173,7 +173,7 @@ public final class Trials {
     }
 
     /** Returns whether each host has taken the VM over and retired its registration. */
-    private boolean takeovers() {
+    private boolean failovers() {
         TrialMoves vm = newVm();
         boolean isThere = start(vm, first) && failOver(vm, first, second);
         TrialMoves other = isThere ? vm : newVm();
@@ -197,7 +197,7 @@ public final class Trials {
         if (!waits) {
             log.skip(TAKEOVER, owner.name(), AFTER_FAILURE);
         }
-        return retire(waits && takeOver(vm, old, owner), vm, old, owner);
+        return retire(waits && importOnOwner(vm, old, owner), vm, old, owner);
     }
 
     /** The right is optional, so a host without it does not fail. */
@@ -213,30 +213,30 @@ public final class Trials {
         });
     }
 
-    private boolean takeOver(TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
+    private boolean importOnOwner(TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
         return log.step(TAKEOVER, owner.name(), () -> {
             vm.act(old, ScratchAct.CHECKPOINT, ScratchAct.SAVE);
-            return vm.takeOver(owner, vm.portrait(old));
+            return vm.failOver(owner, vm.portrait(old));
         });
     }
 
-    private boolean retire(boolean isTakenOver, TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
-        if (!isTakenOver) {
+    private boolean retire(boolean isImported, TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
+        if (!isImported) {
             log.skip(RETIREMENT, old.name(), AFTER_FAILURE);
         }
-        return isTakenOver && log.step(RETIREMENT, old.name(), () -> vm.retire(old, owner));
+        return isImported && log.step(RETIREMENT, old.name(), () -> vm.retire(old, owner));
     }
 
     /** A host whose service has been away finds its definition gone. Only the VM's return shows that nothing is left. */
     private boolean deadHost() {
         TrialMoves vm = newVm();
-        boolean isTakenOver = start(vm, first)
+        boolean isImported = start(vm, first)
                 && log.step(DEAD_HOST, second.name(), () -> {
                     vm.act(first, ScratchAct.CHECKPOINT, ScratchAct.TURN_OFF);
                     Portrait before = vm.portrait(first);
-                    return whileDead(vm, () -> vm.takeOver(second, before));
+                    return whileDead(vm, () -> vm.failOver(second, before));
                 });
-        return retire(isTakenOver, vm, first, second) && retire(takeOver(vm, second, first), vm, second, first);
+        return retire(isImported, vm, first, second) && retire(importOnOwner(vm, second, first), vm, second, first);
     }
 
     /** If the service is not started here, the clean-up starts it. */
@@ -261,7 +261,7 @@ public final class Trials {
         }
         Portrait ofFree = free.portrait(first);
         Portrait ofLocked = locked.portrait(first);
-        whileDead(free, () -> free.takeOver(second, ofFree) + locked.takeOver(second, ofLocked));
+        whileDead(free, () -> free.failOver(second, ofFree) + locked.failOver(second, ofLocked));
 
         free.act(second, ScratchAct.TURN_OFF);
         Map<String, String> freeDisks = free.digests(second);

@@ -4,8 +4,8 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.host.VmmsService;
-import io.drover.model.ScratchNames;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.ScratchNames;
 import java.util.List;
 
 /** Stops and starts Hyper-V's management service. Blocks. */

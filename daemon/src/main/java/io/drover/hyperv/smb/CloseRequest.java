@@ -1,7 +1,7 @@
 package io.drover.hyperv.smb;
 
 import io.drover.hyperv.smb.SrvsvcSession.OpenFile;
-import io.drover.model.ClosedHandles;
+import io.drover.model.report.ClosedHandles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HashSet;

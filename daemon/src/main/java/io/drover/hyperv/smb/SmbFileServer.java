@@ -2,8 +2,8 @@ package io.drover.hyperv.smb;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.smb.SrvsvcSession.OpenFile;
-import io.drover.model.ClosedHandles;
-import io.drover.model.HandleAccess;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.HandleAccess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -2,7 +2,7 @@ package io.drover.hyperv.smb;
 
 import com.sun.jna.platform.win32.LMErr;
 import com.sun.jna.platform.win32.WinError;
-import io.drover.model.HandleAccess;
+import io.drover.model.report.HandleAccess;
 import java.io.IOException;
 
 /** A call of the Server Service has returned a Win32 error code. */

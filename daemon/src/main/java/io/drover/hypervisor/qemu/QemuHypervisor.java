@@ -2,13 +2,13 @@ package io.drover.hypervisor.qemu;
 
 import io.drover.config.HypervisorConfig;
 import io.drover.hypervisor.DiskFile;
-import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.MigrationPrecheck;
 import io.drover.hypervisor.qemu.files.DiskProbe;
 import io.drover.hypervisor.qemu.files.GuestFolder;
 import io.drover.hypervisor.qemu.guests.BridgeHealth;
@@ -26,15 +26,15 @@ import io.drover.hypervisor.qemu.moves.QemuMigration;
 import io.drover.hypervisor.qemu.moves.QemuStorage;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAspect;
-import io.drover.model.HostFinding;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
 import io.drover.platform.files.LogFile;
 import io.drover.tls.NodeTls;
 import java.nio.file.Path;
@@ -107,7 +107,7 @@ public final class QemuHypervisor implements Hypervisor {
                 host,
                 this::guest,
                 this::checkMemory,
-                new Foresight(this),
+                new MigrationPrecheck(this),
                 new MigrationTls(tls),
                 storage);
     }
@@ -141,7 +141,7 @@ public final class QemuHypervisor implements Hypervisor {
     @Override
     public List<HostFinding> inspect(HostAspect aspect, Set<VmId> clustered) {
         return switch (aspect) {
-            case SWITCHES -> bridgeHealth.look(taps(clustered));
+            case SWITCHES -> bridgeHealth.poll(taps(clustered));
             case HARDWARE -> KernelRecords.ofThisHost().hardware();
             case DISKS -> KernelRecords.ofThisHost().disks();
             case PRESSURE -> KernelRecords.ofThisHost().pressure();

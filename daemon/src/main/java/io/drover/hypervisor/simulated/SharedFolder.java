@@ -18,13 +18,13 @@ import com.fasterxml.jackson.databind.ser.std.NullSerializer;
 import com.fasterxml.jackson.databind.ser.std.ToStringSerializer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
-import io.drover.model.Care;
-import io.drover.model.DiskSpec;
 import io.drover.model.NodeId;
-import io.drover.model.ReadySign;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
@@ -60,8 +60,8 @@ final class SharedFolder {
             .addModule(new SimpleModule()
                     .addSerializer(Optional.class, NullSerializer.instance)
                     .addDeserializer(Optional.class, new Always<>(Optional.empty()))
-                    .addSerializer(Care.class, NullSerializer.instance)
-                    .addDeserializer(Care.class, new Always<>(Care.PROTECTED))
+                    .addSerializer(ProtectionLevel.class, NullSerializer.instance)
+                    .addDeserializer(ProtectionLevel.class, new Always<>(ProtectionLevel.PROTECTED))
                     .addSerializer(ReadySign.class, NullSerializer.instance)
                     .addDeserializer(ReadySign.class, new Always<>(ReadySign.NONE))
                     .addSerializer(VmTraits.class, NullSerializer.instance)

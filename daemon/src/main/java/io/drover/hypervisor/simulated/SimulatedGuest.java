@@ -1,9 +1,9 @@
 package io.drover.hypervisor.simulated;
 
 import com.fasterxml.jackson.annotation.JsonIgnore;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 
 /**

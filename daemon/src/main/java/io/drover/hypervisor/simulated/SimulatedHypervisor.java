@@ -1,19 +1,19 @@
 package io.drover.hypervisor.simulated;
 
 import io.drover.config.HypervisorConfig;
-import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
+import io.drover.hypervisor.MigrationPrecheck;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -43,7 +43,7 @@ public final class SimulatedHypervisor implements Hypervisor {
         this.node = node;
         this.clock = clock;
         this.folder = new SharedFolder(config.directory());
-        this.migration = new SimulatedMigration(folder, node, clock, this::checkMemory, new Foresight(this));
+        this.migration = new SimulatedMigration(folder, node, clock, this::checkMemory, new MigrationPrecheck(this));
     }
 
     @Override

@@ -1,19 +1,19 @@
 package io.drover.hypervisor.simulated;
 
 import io.drover.hypervisor.Counterpart;
-import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.MigrationPrecheck;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -37,7 +37,7 @@ final class SimulatedMigration implements LiveMigration {
     private final NodeId node;
     private final InstantSource clock;
     private final MemoryCheck memoryCheck;
-    private final Foresight foresight;
+    private final MigrationPrecheck precheck;
     private final Map<VmId, SimulatedSending> sendings = new ConcurrentHashMap<>();
 
     /** Throws if there is no room for a guest. */
@@ -47,12 +47,16 @@ final class SimulatedMigration implements LiveMigration {
     }
 
     SimulatedMigration(
-            SharedFolder folder, NodeId node, InstantSource clock, MemoryCheck memoryCheck, Foresight foresight) {
+            SharedFolder folder,
+            NodeId node,
+            InstantSource clock,
+            MemoryCheck memoryCheck,
+            MigrationPrecheck precheck) {
         this.folder = folder;
         this.node = node;
         this.clock = clock;
         this.memoryCheck = memoryCheck;
-        this.foresight = foresight;
+        this.precheck = precheck;
     }
 
     @Override
@@ -88,13 +92,13 @@ final class SimulatedMigration implements LiveMigration {
     /** Uses a placeholder token, since each reception gets its own only when it starts. */
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
-        return foresight.examine("simulated:" + node + "/-", vm, plan);
+        return precheck.examine("simulated:" + node + "/-", vm, plan);
     }
 
     @Override
     public List<Objection> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-        return foresight.check(vm, plan);
+        return precheck.check(vm, plan);
     }
 
     @Override

@@ -3,10 +3,10 @@ package io.drover.node.guard;
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardDuty;
 import io.drover.engine.guard.GuardWatch;
-import io.drover.model.EventKind;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
 import io.drover.node.port.AsyncRestraint;
 import io.drover.node.port.Irreversible;
 import io.drover.node.port.Log;
@@ -33,7 +33,7 @@ public final class Guard {
     private final Loop loop;
     private final GuardPage page;
     private final AsyncRestraint restraint;
-    private final Feeding feeding;
+    private final WatchdogFeeder feeder;
     private final String version;
     private final Log log;
     private final Irreversible irreversible;
@@ -91,14 +91,14 @@ public final class Guard {
         this.irreversible = new Irreversible(log);
         this.holding = new Stopwatch(page::setHolding);
         this.killing = new Stopwatch(page::setKilling);
-        this.feeding = new Feeding(page, watchdog, watchdogTimeout, this::tell);
+        this.feeder = new WatchdogFeeder(page, watchdog, watchdogTimeout, this::tell);
         // Read now: the agent's disk may be wiped before the first poll.
         this.duties = new GuardDuty(page.read());
     }
 
     /** Starts polling. */
     public void start(Duration every) {
-        loop.every(every, this::look);
+        loop.every(every, this::poll);
     }
 
     /** Returns whether an agent or, as far as is known, any guest is left to guard. Thread-safe. */
@@ -117,7 +117,7 @@ public final class Guard {
     }
 
     /** Polls once. */
-    public void look() {
+    public void poll() {
         long now = loop.nanos();
         page.setBeat(now, version);
         page.read().ifPresent(found -> duties.read(found, page.killTime(), now));
@@ -129,7 +129,7 @@ public final class Guard {
             before = duty;
         }
         if (duties.isLeaseValid(now)) {
-            feeding.leaseLives(duties.deadlines(), now);
+            feeder.leaseLives(duties.deadlines(), now);
         }
         if (duty == Duty.NONE) {
             forget();
@@ -254,7 +254,7 @@ public final class Guard {
                 if (duties.at(loop.nanos()) != Duty.NONE && watch.allStand()) {
                     duties.guestsHaveStopped();
                     page.setStillAt(loop.nanos());
-                    feeding.feed();
+                    feeder.feed();
                 }
             });
         }
@@ -349,6 +349,6 @@ public final class Guard {
                     "the guard stops while guests are running, so the watchdog stays armed until the next guard starts");
             return;
         }
-        feeding.release();
+        feeder.release();
     }
 }

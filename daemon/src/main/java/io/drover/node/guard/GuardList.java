@@ -1,6 +1,6 @@
 package io.drover.node.guard;
 
-import io.drover.model.ProtectedGuests;
+import io.drover.model.vm.ProtectedGuests;
 import java.util.Optional;
 import java.util.function.Supplier;
 

@@ -12,18 +12,18 @@ import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.Assignments;
-import io.drover.model.ClosedHandles;
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.GuestControl;
-import io.drover.model.LeaseAction;
 import io.drover.model.NodeId;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.LeaseAction;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.VmRecord;
 import io.drover.node.port.Failures;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
@@ -109,8 +109,8 @@ final class ActionRunner {
             read(read.subject(), read.id());
         } else if (decision instanceof NodeDecision.ReadRecord read) {
             readRecord(read);
-        } else if (decision instanceof NodeDecision.Look look) {
-            look(look.id());
+        } else if (decision instanceof NodeDecision.Poll poll) {
+            poll(poll.id());
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
             guests.management().ifPresent(host -> survey(host, survey.id()));
 
@@ -181,8 +181,8 @@ final class ActionRunner {
         });
     }
 
-    private void look(long id) {
-        loop.when(guests.look(), (found, failure) -> {
+    private void poll(long id) {
+        loop.when(guests.poll(), (found, failure) -> {
             if (failure != null) {
                 log.detail(() -> "the hypervisor could not be queried: " + failure.getMessage());
                 back.accept(new NodeEvent.LookFailed(id, String.valueOf(failure.getMessage())));
@@ -232,8 +232,8 @@ final class ActionRunner {
             cancellable.remove(id);
             if (failure != null) {
                 back.accept(failed(vm, id, failure));
-            } else if (result instanceof Takeover.Result copy) {
-                back.accept(new NodeEvent.TakenOver(vm, id, copy));
+            } else if (result instanceof DefinitionImport.Result copy) {
+                back.accept(new NodeEvent.DefinitionCopied(vm, id, copy));
             } else {
                 counted.ifPresent(observer::did);
                 back.accept(new NodeEvent.Done(vm, id));
@@ -268,7 +268,8 @@ final class ActionRunner {
                 irreversible.forget(guests, vm, call.grounds().orElseThrow());
             case RECOVERY_ABANDON -> moves.abandonSending(vm);
             case HAND_OVER -> moves.handOver(decision.spec(), call.target().orElseThrow());
-            case TAKE_OVER -> management().takeOver(call.takeover().orElseThrow());
+            case COPY_DEFINITION ->
+                management().copyDefinition(call.definitionImport().orElseThrow());
             case LOCATE -> management().locate(decision.spec());
             case RETIRE -> irreversible.retire(management(), decision.spec(), false, permit);
             case RETIRE_TO_START -> irreversible.retire(management(), decision.spec(), true, permit);

@@ -7,19 +7,19 @@ import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.WatchedRecord;
-import io.drover.model.ClusterSettings;
-import io.drover.model.GuestPoll;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.GuestWait;
-import io.drover.model.HostAbilities;
-import io.drover.model.LeaseState;
-import io.drover.model.LocalFolder;
 import io.drover.model.OperationId;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.report.GuestWait;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.lease.NodeLease;
 import io.drover.node.port.Alarm;
 import io.drover.node.port.Guests;
@@ -311,8 +311,8 @@ public final class GuestKeeper {
         } else {
             if (decision instanceof NodeDecision.Call call && call.call().isSave()) {
                 lease.keeper().page().noteSave(call.vm(), loop.nanos());
-            } else if (decision instanceof NodeDecision.Look look) {
-                poll.requested(look.id(), loop.instant());
+            } else if (decision instanceof NodeDecision.Poll request) {
+                poll.requested(request.id(), loop.instant());
             }
             runner.carryOut(decision);
         }

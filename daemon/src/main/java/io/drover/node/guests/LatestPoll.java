@@ -2,11 +2,11 @@ package io.drover.node.guests;
 
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeEvent;
-import io.drover.model.GuestPoll;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.vm.GuestStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

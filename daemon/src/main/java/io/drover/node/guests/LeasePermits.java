@@ -1,6 +1,6 @@
 package io.drover.node.guests;
 
-import io.drover.model.LeaseState;
+import io.drover.model.node.LeaseState;
 import io.drover.node.port.Permit;
 import java.util.function.Supplier;
 

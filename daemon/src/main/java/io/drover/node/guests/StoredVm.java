@@ -2,7 +2,7 @@ package io.drover.node.guests;
 
 import io.drover.coordination.Versioned;
 import io.drover.engine.agent.SeenVm;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 
 /** A VM record with everything needed to update it. */
 record StoredVm(Versioned<VmRecord> stored) implements SeenVm {

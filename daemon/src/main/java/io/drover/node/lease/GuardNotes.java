@@ -5,8 +5,8 @@ import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.ReleaseTime;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
+import io.drover.model.node.LeaseState;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 

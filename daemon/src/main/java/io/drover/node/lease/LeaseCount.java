@@ -1,6 +1,6 @@
 package io.drover.node.lease;
 
-import io.drover.model.LeaseState;
+import io.drover.model.node.LeaseState;
 import java.time.Duration;
 import java.util.Optional;
 

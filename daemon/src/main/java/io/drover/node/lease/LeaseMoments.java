@@ -3,8 +3,8 @@ package io.drover.node.lease;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.ReleaseTime;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
+import io.drover.model.node.LeaseState;
+import io.drover.model.settings.LeaseTerms;
 import java.util.OptionalLong;
 
 /**

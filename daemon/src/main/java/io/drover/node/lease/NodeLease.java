@@ -1,10 +1,10 @@
 package io.drover.node.lease;
 
 import io.drover.engine.agent.InheritedLease;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.port.Disk;
 import java.time.Instant;
 import java.util.List;

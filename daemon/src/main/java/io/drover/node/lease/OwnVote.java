@@ -1,9 +1,9 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.util.Set;
 
 /** Judges whether other nodes depend on this node's vote, so that a stopping agent can wait until they do not. */

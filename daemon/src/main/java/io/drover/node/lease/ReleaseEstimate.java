@@ -1,8 +1,8 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.ReleaseTime;
-import io.drover.model.LeaseTerms;
 import io.drover.model.TimeOrder;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,13 +46,13 @@ public final class ReleaseEstimate {
     /**
      * Records the number of running guests.
      *
-     * @param look how long the poll took
+     * @param poll how long the poll took
      */
-    void guestsAre(int number, Duration look) {
+    void guestsAre(int number, Duration poll) {
         guests = number;
         // A slow poll fades gradually, because more may follow.
         Duration faded = Duration.ofNanos(slowestLook.toNanos() * 7 / 8);
-        Duration own = look.minus(stall);
+        Duration own = poll.minus(stall);
         // A stall that is shorter than a turn goes unnoticed. So one poll that is slow by as little proves nothing.
         slowestLook = TimeOrder.longer(own.compareTo(turn) < 0 ? TimeOrder.shorter(own, lastLook) : own, faded);
         lastLook = own;

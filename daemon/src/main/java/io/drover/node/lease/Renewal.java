@@ -1,7 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseVoter;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 

@@ -1,12 +1,12 @@
 package io.drover.node.lease;
 
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.RenewalNote;
-import io.drover.model.RenewalOutcome;
-import io.drover.model.VoterPath;
-import io.drover.model.VoterSet;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.RenewalOutcome;
+import io.drover.model.node.VoterPath;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;

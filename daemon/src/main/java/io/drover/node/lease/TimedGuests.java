@@ -2,14 +2,14 @@ package io.drover.node.lease;
 
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.guard.Stopwatch;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
@@ -55,9 +55,9 @@ public final class TimedGuests implements Guests {
     }
 
     @Override
-    public CompletionStage<List<GuestStatus>> look() {
+    public CompletionStage<List<GuestStatus>> poll() {
         long askedAt = loop.nanos();
-        return guests.look().thenApply(all -> {
+        return guests.poll().thenApply(all -> {
             long executing =
                     all.stream().filter(guest -> guest.state().isExecuting()).count();
             Duration time = Duration.ofNanos(loop.nanos() - askedAt);

@@ -1,7 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.drover.node.lease;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterPath;
+import io.drover.model.node.VoterPath;
 import io.drover.node.port.VoterCalls;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -4,15 +4,15 @@ import io.drover.engine.coordinator.requests.MaintenanceOrders;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
-import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceStep;
 import io.drover.engine.maintenance.StepResult;
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.MaintenanceOrder;
-import io.drover.model.MaintenanceWindow;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.maintenance.MaintenanceOrder;
+import io.drover.model.maintenance.MaintenanceWindow;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
@@ -39,10 +39,10 @@ public final class MaintenanceLeader {
 
     /** What a leader needs besides its seat. The stages may complete on any thread, and fail. */
     public interface Ports {
-        CompletionStage<ClusterSight> sight(ClusterView view);
+        CompletionStage<ClusterSnapshot> snapshot(ClusterView view);
 
-        /** Calls {@link HostChores#ask} on a host. */
-        CompletionStage<StepResult.CommandState> chore(long run, MaintenanceStep.Execute step);
+        /** Calls {@link HostTasks#ask} on a host. */
+        CompletionStage<StepResult.CommandState> task(long run, MaintenanceStep.Execute step);
     }
 
     public MaintenanceLeader(Loop loop, CoordinatorSeat seat, Ports ports, Log log) {
@@ -55,28 +55,28 @@ public final class MaintenanceLeader {
     public void settingsAre(ClusterSettings next) {
         settings = next;
         if (!isLeading) {
-            lookIn(Duration.ZERO);
+            pollIn(Duration.ZERO);
         }
     }
 
     /** Replaces the look that is planned. A cluster that has neither a run nor a window needs none. */
-    private void lookIn(Duration delay) {
-        int look = ++lastLook;
+    private void pollIn(Duration delay) {
+        int poll = ++lastLook;
         if (settings.openOrder().isPresent() || !settings.maintenance().window().equals(MaintenanceWindow.NONE)) {
             loop.after(delay, () -> {
-                if (look == lastLook) {
-                    look();
+                if (poll == lastLook) {
+                    poll();
                 }
             });
         }
     }
 
-    private void look() {
+    private void poll() {
         Optional<ClusterView> seen = seat.view();
         Optional<MaintenanceOrder> open = seen.flatMap(view -> view.settings().openOrder());
         if (open.isPresent() && !open.get().at().isAfter(seen.get().now())) {
             isLeading = true;
-            new LedRun(loop, seat, ports, seen.get().epoch(), open.get(), this::stopped)
+            new OrchestratedRun(loop, seat, ports, seen.get().epoch(), open.get(), this::stopped)
                     .takeUp(new MaintenanceState(seen.get()).run());
             return;
         }
@@ -84,19 +84,19 @@ public final class MaintenanceLeader {
         boolean isNear = settings.openOrder()
                 .filter(order -> order.at().isBefore(loop.instant().plus(WHILE_IDLE)))
                 .isPresent();
-        lookIn(isNear ? WHILE_OPEN : WHILE_IDLE);
+        pollIn(isNear ? WHILE_OPEN : WHILE_IDLE);
     }
 
     private void stopped() {
         isLeading = false;
-        lookIn(WHILE_OPEN);
+        pollIn(WHILE_OPEN);
     }
 
     /** It is tried for as long as the window is open, and each reason is told once. */
     private void begin(Request.StartMaintenance request) {
         loop.when(seat.submit(request), (accepted, failure) -> {
             if (failure != null
-                    && LedRun.failed(failure) instanceof StepResult.Refused refused
+                    && OrchestratedRun.failed(failure) instanceof StepResult.Refused refused
                     && !lastRefusal.equals(request.until() + refused.why())) {
                 lastRefusal = request.until() + refused.why();
                 log.tell(Reason.of(

@@ -11,14 +11,14 @@ import io.drover.engine.migration.RefusalCause;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
 import io.drover.node.port.MoveStreams;
 import java.time.Duration;
 import java.util.Collections;
@@ -98,7 +98,7 @@ final class Admissions {
     private final class Offered {
         private final MigrationOffer offer;
         private final MoveStreams.Stream stream;
-        private final EarlyWords early = new EarlyWords();
+        private final MessageBuffer early = new MessageBuffer();
         private final Duration timesOutAt;
 
         Offered(MigrationOffer offer, MoveStreams.Stream stream) {
@@ -205,7 +205,7 @@ final class Admissions {
                 .toList();
         return ports.guests()
                 .load()
-                .thenCombine(ports.guests().look(), (load, guests) -> new Gathered(load, guests, List.of()))
+                .thenCombine(ports.guests().poll(), (load, guests) -> new Gathered(load, guests, List.of()))
                 .thenCombine(
                         staying.isEmpty()
                                 ? CompletableFuture.completedStage(List.<DiskSpec>of())

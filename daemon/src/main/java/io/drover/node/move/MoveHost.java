@@ -1,10 +1,10 @@
 package io.drover.node.move;
 
 import io.drover.hypervisor.HostFacts;
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Permit;
 import java.util.Optional;
 

@@ -11,14 +11,14 @@ import io.drover.engine.migration.MigrationAction;
 import io.drover.engine.migration.MigrationEvent;
 import io.drover.engine.migration.MigrationStep;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Grounds;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Irreversible;
 import io.drover.node.port.Permit;
@@ -204,7 +204,7 @@ abstract class MoveSession {
 
     private Supplier<CompletionStage<MigrationEvent>> performing(GuestAct act) {
         return switch (act) {
-            case LOOK -> this::look;
+            case LOOK -> this::poll;
             case TURN_OFF -> this::turnOff;
             case RESUME -> {
                 // Whatever events come later, the guest must not resume if the lease ends first.
@@ -260,7 +260,7 @@ abstract class MoveSession {
         return call.thenApply(unused -> new MigrationEvent.ActDone(act));
     }
 
-    private CompletionStage<MigrationEvent> look() {
+    private CompletionStage<MigrationEvent> poll() {
         return status().thenApply(status -> new MigrationEvent.GuestSeen(
                 status.map(GuestStatus::state),
                 status.filter(GuestStatus::isSending).isPresent()));
@@ -290,7 +290,7 @@ abstract class MoveSession {
 
     private CompletionStage<Optional<GuestStatus>> status() {
         return ports.guests()
-                .look()
+                .poll()
                 .thenApply(guests -> guests.stream()
                         .filter(guest -> guest.vm().equals(vm) && spec.mayBe(guest.hypervisorId()))
                         .findFirst());

@@ -8,14 +8,14 @@ import java.time.Duration;
  */
 public final class Alarm {
     private final Loop loop;
-    private final Runnable look;
+    private final Runnable poll;
     private boolean isSet;
     private long at;
 
     /** Creates an unset alarm. */
-    public Alarm(Loop loop, Runnable look) {
+    public Alarm(Loop loop, Runnable poll) {
         this.loop = loop;
-        this.look = look;
+        this.poll = poll;
     }
 
     /** Schedules the check at or before this monotonic time. The check must set the next alarm itself. */
@@ -25,10 +25,10 @@ public final class Alarm {
         }
         isSet = true;
         at = next;
-        loop.lookAfter(Duration.ofNanos(Math.max(0, next - loop.nanos()) + 1), () -> {
+        loop.pollAfter(Duration.ofNanos(Math.max(0, next - loop.nanos()) + 1), () -> {
             if (isSet && at == next) {
                 isSet = false;
-                look.run();
+                poll.run();
             }
         });
     }

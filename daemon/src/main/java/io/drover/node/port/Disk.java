@@ -1,11 +1,11 @@
 package io.drover.node.port;
 
 import io.drover.engine.lease.VoterMemory;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.VoterPath;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterPath;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.ProtectedGuests;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;

@@ -4,9 +4,9 @@ import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
 import io.drover.model.NodeId;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.concurrent.CompletionStage;
 

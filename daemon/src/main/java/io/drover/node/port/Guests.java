@@ -2,14 +2,14 @@ package io.drover.node.port;
 
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +23,7 @@ import java.util.stream.Stream;
  */
 public interface Guests {
     /** Lists every guest on this host. */
-    CompletionStage<List<GuestStatus>> look();
+    CompletionStage<List<GuestStatus>> poll();
 
     /** Describes the host. */
     CompletionStage<HostFacts> facts();

@@ -1,6 +1,6 @@
 package io.drover.node.port;
 
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import java.util.function.Supplier;
 
 /** A node's log for operators. Thread-safe and non-blocking. */

@@ -25,7 +25,7 @@ public interface Loop extends InstantSource {
      * Runs a deadline check once after a delay. The check may run late when nothing else is happening, so it must read
      * the clock rather than rely on when it is called.
      */
-    void lookAfter(Duration delay, Runnable look);
+    void pollAfter(Duration delay, Runnable poll);
 
     /** Runs a task repeatedly, with this pause between runs. */
     Repeated every(Duration pause, Runnable task);

@@ -1,13 +1,13 @@
 package io.drover.node.port;
 
 import io.drover.hypervisor.Announcer;
-import io.drover.model.ClosedHandles;
-import io.drover.model.StorageFacts;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
@@ -20,9 +20,9 @@ public interface Management {
     CompletionStage<ClosedHandles> closeHandles(VmSpec vm, boolean overSmb, Permit permit);
 
     /** If the disks are locked, this also asks for them, as {@link Guests#start} does. */
-    CompletionStage<Takeover.Result> takeOver(Takeover request);
+    CompletionStage<DefinitionImport.Result> copyDefinition(DefinitionImport request);
 
-    CompletionStage<Takeover.Result> locate(VmSpec vm);
+    CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
 
     CompletionStage<Void> retire(VmSpec vm, boolean isHostNeeded, Announcer acts);
 

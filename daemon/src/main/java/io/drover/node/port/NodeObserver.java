@@ -3,10 +3,10 @@ package io.drover.node.port;
 import io.drover.coordination.CommitOutcome;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.migration.RefusalCause;
-import io.drover.model.LeaseAction;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.RenewalOutcome;
+import io.drover.model.node.LeaseAction;
+import io.drover.model.node.RenewalOutcome;
+import io.drover.model.vm.MigrationResult;
 import java.time.Duration;
 
 /** Observes a node for metrics. Methods run on the node's loops and must not block. The defaults do nothing. */

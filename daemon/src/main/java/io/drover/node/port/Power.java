@@ -1,7 +1,7 @@
 package io.drover.node.port;
 
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.util.Collection;
 import java.util.concurrent.CompletionStage;
 

@@ -1,7 +1,7 @@
 package io.drover.node.port;
 
 import io.drover.engine.coordinator.NodeOrders;
-import io.drover.model.NodeReport;
+import io.drover.model.report.NodeReport;
 import java.util.function.Consumer;
 
 /** Sends this node's reports to the coordinator. An undeliverable report is dropped, as the next one repeats it all. */

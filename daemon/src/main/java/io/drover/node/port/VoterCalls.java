@@ -1,9 +1,9 @@
 package io.drover.node.port;
 
 import io.drover.model.NodeId;
-import io.drover.model.RenewalNote;
-import io.drover.model.VoterPath;
-import io.drover.model.VoterSet;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.VoterPath;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -19,13 +19,13 @@ import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.Reason;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.problem.RequestException;
+import io.drover.model.report.NodeReport;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import io.drover.node.port.NodeObserver;
@@ -172,7 +172,7 @@ public final class CoordinatorSeat implements Election.Listener {
                     Severity.INFO, EventKind.COORDINATOR_ELECTED, won.coordinator(), "is the coordinator now"));
             ticking.add(loop.every(TICK, this::takeUpAgain));
             ticking.add(loop.every(TICK, this::checkClock));
-            ticking.add(loop.every(Separations.LOOK_EVERY, () -> view().ifPresent(separations::look)));
+            ticking.add(loop.every(Separations.LOOK_EVERY, () -> view().ifPresent(separations::poll)));
             ticking.add(loop.every(WATCHFUL_TICK, () -> {
                 if (isSeated() && isAnyoneSilent()) {
                     changed();

@@ -5,14 +5,14 @@ import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.EventKind;
-import io.drover.model.Grounds;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.VoterSet;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Grounds;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.NodeReport;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Irreversible;
 import io.drover.node.port.Log;
@@ -58,7 +58,7 @@ public final class FencingRunner {
     private final Map<Object, Instant> notBefore = new HashMap<>();
 
     private Runnable onAnswer = () -> {};
-    private EvidenceCollector takeovers;
+    private EvidenceCollector collector;
     private InstantSource time;
     private boolean hasHeldLease;
 
@@ -71,7 +71,7 @@ public final class FencingRunner {
         this.voters = voters;
         this.power = power;
         this.log = log;
-        this.takeovers = new EvidenceCollector(self, power.nodes());
+        this.collector = new EvidenceCollector(self, power.nodes());
         this.time = loop;
     }
 
@@ -87,8 +87,8 @@ public final class FencingRunner {
      */
     void begin(InstantSource next) {
         time = next;
-        takeovers = new EvidenceCollector(self, power.nodes());
-        leaseLostAt.ifPresent(at -> takeovers.wasCutOff(next.instant().minus(Duration.between(at, loop.instant()))));
+        collector = new EvidenceCollector(self, power.nodes());
+        leaseLostAt.ifPresent(at -> collector.wasCutOff(next.instant().minus(Duration.between(at, loop.instant()))));
         notBefore.clear();
     }
 
@@ -104,7 +104,7 @@ public final class FencingRunner {
 
     /** Returns the view with all evidence added. */
     ClusterView seen(ClusterView view) {
-        return takeovers.seen(view);
+        return collector.seen(view);
     }
 
     /**
@@ -134,7 +134,7 @@ public final class FencingRunner {
             } else if (duty instanceof FencingDuty.Announce announce) {
                 announce.nodes().forEach(voter -> announce(voter, announce, view.epoch()));
             } else if (duty instanceof FencingDuty.AskPower ask) {
-                askPower(ask.node(), view.takeovers().containsKey(ask.node()));
+                askPower(ask.node(), view.fencingEvidence().containsKey(ask.node()));
             } else if (duty instanceof FencingDuty.SwitchOff off) {
                 switchOff(off.node(), off.grounds());
             } else if (duty instanceof FencingDuty.SwitchOn on) {
@@ -150,7 +150,7 @@ public final class FencingRunner {
 
     private void revoke(NodeId voter, FencingDuty.Revoke duty, long epoch) {
         Question question = new Question("revoke", voter, duty.node() + "/" + duty.incarnation());
-        EvidenceCollector asking = takeovers;
+        EvidenceCollector asking = collector;
         if (!mayAsk(question)) {
             return;
         }
@@ -166,7 +166,7 @@ public final class FencingRunner {
     private void announce(NodeId voter, FencingDuty.Announce duty, long epoch) {
         VoterSet announced = duty.voters();
         Question question = new Question("announce", voter, announced.version() + "/" + announced.known());
-        EvidenceCollector asking = takeovers;
+        EvidenceCollector asking = collector;
         if (!mayAsk(question)) {
             return;
         }
@@ -190,7 +190,7 @@ public final class FencingRunner {
         if (notBefore.getOrDefault(question, Instant.MIN).isAfter(time.instant())) {
             return;
         }
-        takeovers.offSent(node, time.instant());
+        collector.offSent(node, time.instant());
         readPower(question, node, () -> new Irreversible(log).switchOff(power, node, grounds));
     }
 
@@ -206,13 +206,13 @@ public final class FencingRunner {
                 "its fencing device is told to power it on again, because the cluster powered it off"));
         Instant sentAt = time.instant();
         when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
-            takeovers.power(node, sentAt, time.instant(), reading.state());
+            collector.power(node, sentAt, time.instant(), reading.state());
             log.detail(() -> "powering on " + node + ": " + reading.state() + " (" + reading.words() + ")");
         });
     }
 
     private void readPower(Question question, NodeId node, Supplier<CompletionStage<Power.Reading>> ask) {
-        EvidenceCollector asking = takeovers;
+        EvidenceCollector asking = collector;
         if (!mayAsk(question)) {
             return;
         }
@@ -235,9 +235,9 @@ public final class FencingRunner {
     }
 
     private <T> void when(Question question, Supplier<Duration> pauses, CompletionStage<T> answer, Consumer<T> then) {
-        EvidenceCollector asking = takeovers;
+        EvidenceCollector asking = collector;
         loop.when(answer, (value, failure) -> {
-            if (asking != takeovers) {
+            if (asking != collector) {
                 return;
             }
             Duration pause = pauses.get();

@@ -1,13 +1,13 @@
 package io.drover.node.seat;
 
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.FeatureLevel;
-import io.drover.model.FencingState;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.RenewalSeen;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.RenewalSeen;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;

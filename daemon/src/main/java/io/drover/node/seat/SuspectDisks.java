@@ -2,11 +2,11 @@ package io.drover.node.seat;
 
 import io.drover.engine.coordinator.StorageOrders;
 import io.drover.engine.coordinator.view.VmIndex;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.Shares;
-import io.drover.model.VmSpec;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

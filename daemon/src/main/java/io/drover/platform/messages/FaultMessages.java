@@ -1,13 +1,13 @@
 package io.drover.platform.messages;
 
-import io.drover.model.Cause;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultRemedy;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
 import io.drover.model.VmId;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.GetStatusResponseOrBuilder;
 import io.drover.proto.v1.Severity;
@@ -61,7 +61,7 @@ public final class FaultMessages {
     private static Stream<Fault> read(List<String> texts, List<StatusProblem> details) {
         return details.size() == texts.size()
                 ? IntStream.range(0, texts.size()).mapToObj(at -> fromProto(details.get(at), texts.get(at)))
-                : texts.stream().map(OlderSentences::fault);
+                : texts.stream().map(LegacyMessages::fault);
     }
 
     private static StatusProblem toProto(Fault fault) {

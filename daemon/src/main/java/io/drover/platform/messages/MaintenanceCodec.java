@@ -1,15 +1,15 @@
 package io.drover.platform.messages;
 
-import io.drover.model.DrainPolicy;
-import io.drover.model.HostTurn;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
-import io.drover.model.Maintenance.Setback;
-import io.drover.model.MaintenanceLead;
-import io.drover.model.MaintenanceOrder;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
 import io.drover.model.OperationId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.HostTurn;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.Maintenance.Setback;
+import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.model.maintenance.MaintenanceOrder;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.proto.v1.MaintenanceRecord;
 import io.drover.proto.v1.MaintenanceStage;
 import java.util.HashMap;
@@ -36,7 +36,7 @@ public final class MaintenanceCodec {
         run.pending().forEach(node -> message.addPending(node.value()));
         run.done().forEach(node -> message.addDone(node.value()));
         run.changedAt().map(Times::toProto).ifPresent(message::setChangedAt);
-        run.failed().forEach((node, setback) -> message.putFailed(node.value(), OlderSentences.stored(setback)));
+        run.failed().forEach((node, setback) -> message.putFailed(node.value(), LegacyMessages.stored(setback)));
         return message.build();
     }
 
@@ -47,7 +47,7 @@ public final class MaintenanceCodec {
      */
     public static Maintenance fromProto(MaintenanceRecord message) {
         Map<NodeId, Setback> failed = new HashMap<>();
-        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), OlderSentences.setback(why)));
+        message.getFailedMap().forEach((node, why) -> failed.put(new NodeId(node), LegacyMessages.setback(why)));
         return new Maintenance(
                 message.getRevision(),
                 message.getRunner(),

@@ -12,15 +12,15 @@ import io.drover.coordination.zookeeper.ServerList;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.engine.ensemble.ServerDuty;
 import io.drover.engine.ensemble.ServerHealth;
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
-import io.drover.model.ProbeStatus;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
 import io.drover.proto.v1.ForceEnsembleResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.runtime.process.EventLoop;
@@ -52,7 +52,7 @@ public final class AgentEnsemble implements AutoCloseable {
     private final Reasons reasons;
     private final IntConsumer membership;
     private final NodeId node;
-    private final LeaveForGood leave;
+    private final SelfEviction leave;
     private final EnsembleRescue rescue;
     private final EventLoop loop;
     private final EnsembleSurvey survey;
@@ -71,7 +71,7 @@ public final class AgentEnsemble implements AutoCloseable {
             OwnServer process,
             Optional<NodeTls> tls,
             ZooKeeperCoordination coordination,
-            LeaveForGood leave,
+            SelfEviction leave,
             InstantSource clock,
             Reasons reasons,
             IntConsumer membership) {

@@ -11,22 +11,22 @@ import io.drover.hypervisor.LiveMigration;
 import io.drover.hypervisor.SendListener;
 import io.drover.hypervisor.SendOptions;
 import io.drover.hypervisor.StorageListener;
-import io.drover.model.ClosedHandles;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.SavedState.Saver;
-import io.drover.model.StorageFacts;
-import io.drover.model.StoragePlan;
-import io.drover.model.Survey;
-import io.drover.model.Takeover;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsCluster;
-import io.drover.model.WindowsOrder;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.Survey;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.SavedState.Saver;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
@@ -105,7 +105,7 @@ public final class HostGuests implements Guests, GuestMoves {
     }
 
     @Override
-    public CompletionStage<List<GuestStatus>> look() {
+    public CompletionStage<List<GuestStatus>> poll() {
         return workers.call(hypervisor::guests);
     }
 
@@ -258,12 +258,12 @@ public final class HostGuests implements Guests, GuestMoves {
         }
 
         @Override
-        public CompletionStage<Takeover.Result> takeOver(Takeover request) {
-            return checks.call(() -> disks.wanting(request.vm(), () -> host.takeOver(request)));
+        public CompletionStage<DefinitionImport.Result> copyDefinition(DefinitionImport request) {
+            return checks.call(() -> disks.wanting(request.vm(), () -> host.copyDefinition(request)));
         }
 
         @Override
-        public CompletionStage<Takeover.Result> locate(VmSpec vm) {
+        public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             return checks.call(() -> host.locate(vm));
         }
 

@@ -4,7 +4,7 @@ import io.drover.fencing.FencingDevices;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.node.port.Failures;
 import io.drover.node.port.Power;
 import io.drover.runtime.process.Workers;

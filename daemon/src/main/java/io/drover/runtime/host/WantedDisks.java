@@ -3,7 +3,7 @@ package io.drover.runtime.host;
 import io.drover.hypervisor.DiskRequests;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.runtime.process.Workers;
 import java.io.IOException;
 import java.util.Set;

@@ -1,6 +1,6 @@
 package io.drover.runtime.hostsetup;
 
-import io.drover.cli.HostServices;
+import io.drover.cli.command.HostServices;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.MigrationSettings;
 import io.drover.config.SettingDifference;
@@ -74,7 +74,7 @@ public final class DroverHostServices implements HostServices {
 
     @Override
     public HostStates settings(HostRequest request) {
-        return states(request, DroverHostServices::look);
+        return states(request, DroverHostServices::poll);
     }
 
     @Override
@@ -104,7 +104,7 @@ public final class DroverHostServices implements HostServices {
         return states.build();
     }
 
-    private static void look(HostAdministration host, WantedSettings wanted, Set<String> vms, HostState.Builder state) {
+    private static void poll(HostAdministration host, WantedSettings wanted, Set<String> vms, HostState.Builder state) {
         MigrationSettings now = host.settings();
         state.setSettings(HostForms.form(now));
         for (SettingDifference each : differences(host, wanted, now, vms)) {

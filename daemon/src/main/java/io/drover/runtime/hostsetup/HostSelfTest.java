@@ -1,13 +1,13 @@
 package io.drover.runtime.hostsetup;
 
-import io.drover.cli.HostServices.SelfTestPart;
+import io.drover.cli.command.HostServices.SelfTestPart;
 import io.drover.config.ConfigFile;
 import io.drover.config.HypervisorConfig;
 import io.drover.hyperv.assumptions.AssumptionTable;
+import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.rehearsal.LocalMachine;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
 import io.drover.hyperv.rehearsal.SingleHostRehearsal;
-import io.drover.hyperv.takeover.TakeoverParts;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
 import io.drover.node.port.Irreversible;
@@ -36,7 +36,7 @@ public final class HostSelfTest {
     private final Path outputFolder;
     private final Supplier<LocalMachine> machine;
     private final Consumer<String> lines;
-    private final Function<HypervisorConfig.Hyperv, TakeoverParts> partsOf;
+    private final Function<HypervisorConfig.Hyperv, FailoverParts> partsOf;
     private final SelfTestFiles files;
 
     HostSelfTest(Path configFile, Path outputFolder, Supplier<LocalMachine> machine, Consumer<String> lines) {
@@ -45,7 +45,7 @@ public final class HostSelfTest {
                 outputFolder,
                 machine,
                 lines,
-                host -> TakeoverParts.of(new Mounts(host.mounts()), Optional.empty()));
+                host -> FailoverParts.of(new Mounts(host.mounts()), Optional.empty()));
     }
 
     /** Takes the file access and the clock from {@code partsOf}. */
@@ -54,7 +54,7 @@ public final class HostSelfTest {
             Path outputFolder,
             Supplier<LocalMachine> machine,
             Consumer<String> lines,
-            Function<HypervisorConfig.Hyperv, TakeoverParts> partsOf) {
+            Function<HypervisorConfig.Hyperv, FailoverParts> partsOf) {
         this.configFile = configFile;
         this.outputFolder = outputFolder;
         this.machine = machine;
@@ -63,7 +63,7 @@ public final class HostSelfTest {
         this.files = new SelfTestFiles(outputFolder);
     }
 
-    /** See {@link io.drover.cli.HostServices#selfTest}. */
+    /** See {@link io.drover.cli.command.HostServices#selfTest}. */
     public boolean run(SelfTestPart part) throws IOException {
         try {
             switch (part) {
@@ -114,7 +114,7 @@ public final class HostSelfTest {
                 local.setWinRmRunning(true);
                 agent.releaseVms();
             }
-            TakeoverParts parts = partsOf.apply(host);
+            FailoverParts parts = partsOf.apply(host);
             try (WireRecording recording = new WireRecording(host, outputFolder, parts.clock());
                     SingleHostRehearsal rehearsal = new SingleHostRehearsal(
                             host, parts, state, new Irreversible(new Reasons(reason -> {})), recording, files::add)) {

@@ -2,15 +2,15 @@ package io.drover.runtime.maintenance;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
-import io.drover.api.maintenance.Sights;
+import io.drover.api.maintenance.ClusterSnapshots;
 import io.drover.config.AgentConfig;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.maintenance.Chore;
-import io.drover.engine.maintenance.ClusterSight;
+import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.node.Node;
-import io.drover.node.maintenance.HostChores;
+import io.drover.node.maintenance.HostTasks;
 import io.drover.node.maintenance.MaintenanceLeader;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
@@ -33,32 +33,32 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
 
     private final Loop loop;
     private final ClusterAccess cluster;
-    private final Optional<HostChores> chores;
+    private final Optional<HostTasks> tasks;
 
-    private AgentMaintenance(Loop loop, ClusterAccess cluster, Optional<HostChores> chores) {
+    private AgentMaintenance(Loop loop, ClusterAccess cluster, Optional<HostTasks> tasks) {
         this.loop = loop;
         this.cluster = cluster;
-        this.chores = chores;
+        this.tasks = tasks;
     }
 
     /** Attaches itself to a node that has not started yet, and returns the service. */
     public static BindableService of(AgentConfig config, Node node, Loop loop, ClusterAccess cluster, Log log) {
         Path folder = config.dataDirectory().resolve("maintenance");
-        Optional<HostChores> chores = config.maintenance()
+        Optional<HostTasks> tasks = config.maintenance()
                 .map(commands ->
-                        new HostChores(config.node(), loop, new ChoreCommands(commands, folder, node.bootId()), log));
-        chores.ifPresent(node::updateHostBy);
-        AgentMaintenance own = new AgentMaintenance(loop, cluster, chores);
+                        new HostTasks(config.node(), loop, new TaskCommands(commands, folder, node.bootId()), log));
+        tasks.ifPresent(node::updateHostBy);
+        AgentMaintenance own = new AgentMaintenance(loop, cluster, tasks);
         node.tellSettingsTo(new MaintenanceLeader(loop, node.seat(), own, log)::settingsAre);
         return own;
     }
 
     @Override
     public void runChore(RunChoreRequest request, StreamObserver<RunChoreResponse> out) {
-        Chore chore = request.getReboot() ? Chore.REBOOT_COMMAND : Chore.COMMAND;
+        MaintenanceTask task = request.getReboot() ? MaintenanceTask.REBOOT_COMMAND : MaintenanceTask.COMMAND;
         Observers.answer(
                 CompletableFuture.supplyAsync(
-                        () -> response(ask(request.getRun(), chore, !request.getObserveOnly())), loop::execute),
+                        () -> response(ask(request.getRun(), task, !request.getObserveOnly())), loop::execute),
                 out);
     }
 
@@ -78,18 +78,18 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
         return answer.getNotStarted() ? new StepResult.NotStarted() : new StepResult.Running();
     }
 
-    private StepResult.CommandState ask(long run, Chore chore, boolean starts) {
-        return chores.map(own -> own.ask(run, chore, starts))
+    private StepResult.CommandState ask(long run, MaintenanceTask task, boolean starts) {
+        return tasks.map(own -> own.ask(run, task, starts))
                 .orElse(new StepResult.Exited(-1, "is not in the agent's configuration"));
     }
 
     @Override
-    public CompletionStage<ClusterSight> sight(ClusterView view) {
-        return cluster.status().thenApply(Sights::of);
+    public CompletionStage<ClusterSnapshot> snapshot(ClusterView view) {
+        return cluster.status().thenApply(ClusterSnapshots::of);
     }
 
     @Override
-    public CompletionStage<StepResult.CommandState> chore(long run, MaintenanceStep.Execute step) {
+    public CompletionStage<StepResult.CommandState> task(long run, MaintenanceStep.Execute step) {
         Optional<Channel> agent = cluster.agent(step.node());
         if (agent.isEmpty()) {
             return CompletableFuture.failedStage(
@@ -101,7 +101,7 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
                 .runChore(
                         RunChoreRequest.newBuilder()
                                 .setRun(run)
-                                .setReboot(step.chore() == Chore.REBOOT_COMMAND)
+                                .setReboot(step.task() == MaintenanceTask.REBOOT_COMMAND)
                                 .setObserveOnly(!step.starts())
                                 .build(),
                         Observers.completing(answer));

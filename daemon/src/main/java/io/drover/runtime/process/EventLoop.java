@@ -96,8 +96,8 @@ public final class EventLoop implements Loop, AutoCloseable {
     }
 
     @Override
-    public void lookAfter(Duration delay, Runnable look) {
-        after(delay, look);
+    public void pollAfter(Duration delay, Runnable poll) {
+        after(delay, poll);
     }
 
     private static void unlessClosed(Runnable submission) {

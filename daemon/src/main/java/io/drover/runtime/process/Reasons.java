@@ -1,6 +1,6 @@
 package io.drover.runtime.process;
 
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import io.drover.node.port.Log;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

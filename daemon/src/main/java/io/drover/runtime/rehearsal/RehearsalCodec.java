@@ -1,11 +1,11 @@
 package io.drover.runtime.rehearsal;
 
+import io.drover.hyperv.failover.Rehearsed;
 import io.drover.hyperv.rehearsal.HostResult;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
 import io.drover.hyperv.rehearsal.RehearsalFailure.Blame;
 import io.drover.hyperv.rehearsal.Scratch;
 import io.drover.hyperv.rehearsal.TrialStep;
-import io.drover.hyperv.takeover.Rehearsed;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.RehearsalOutcome;
 import io.drover.proto.v1.RehearsalResult;

@@ -3,7 +3,7 @@ package io.drover.transport.lease;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.lease.LeaseVoter;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.lease.Renewal;
 import io.drover.node.port.Failures;

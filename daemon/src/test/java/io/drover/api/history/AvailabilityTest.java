@@ -7,15 +7,15 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.GuestPoll;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
 import io.drover.model.TimeOrder;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.GuestPoll;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.GuestRun;
@@ -57,7 +57,7 @@ class AvailabilityTest {
             cluster.hosts().values().stream()
                     .filter(FakeHost::isExecutingAnything)
                     .forEach(this::poll);
-            watcher.look(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
+            watcher.poll(cluster.view(), cluster.now()).ifPresent(watch -> watches.put(watch.getSince(), watch));
             for (NodeId host : watcher.dueLogs()) {
                 watcher.addLog(
                         host,

@@ -6,7 +6,7 @@ import com.google.protobuf.Message;
 import io.drover.api.json.JsonMessages;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.AddVmRequest;
 import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;

@@ -2,7 +2,7 @@ package io.drover.api.http;
 
 import io.drover.api.access.Logins;
 import io.drover.api.access.TestLinks;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeCertificates;

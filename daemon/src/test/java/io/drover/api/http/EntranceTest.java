@@ -3,8 +3,8 @@ package io.drover.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.model.Reason;
-import io.drover.model.RequestException;
+import io.drover.model.event.Reason;
+import io.drover.model.problem.RequestException;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;

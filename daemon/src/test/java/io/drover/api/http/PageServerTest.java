@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.api.http.Pages.Condition;
 import io.drover.coordination.ensemble.TestPorts;
-import io.drover.model.ErrorKind;
-import io.drover.model.RequestException;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestException;
 import io.drover.tls.AccessRole;
 import io.drover.tls.CertificateLedger;
 import io.drover.tls.TestPki;

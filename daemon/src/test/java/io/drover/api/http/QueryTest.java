@@ -3,7 +3,7 @@ package io.drover.api.http;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.DamagedText;
-import io.drover.model.RequestException;
+import io.drover.model.problem.RequestException;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;

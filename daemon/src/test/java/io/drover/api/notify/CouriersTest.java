@@ -14,7 +14,7 @@ import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.CertificateAuthority;
@@ -56,9 +56,9 @@ class CouriersTest {
             new NodeId("hv1"),
             Instant.parse("2030-01-01T00:00:00Z"),
             List.of(
-                    OlderSentences.fault("the cluster is disarmed"),
-                    OlderSentences.fault("VM Büro is failed: x\r\nBcc: a@b")),
-            List.of(OlderSentences.fault("node hv2 is down")));
+                    LegacyMessages.fault("the cluster is disarmed"),
+                    LegacyMessages.fault("VM Büro is failed: x\r\nBcc: a@b")),
+            List.of(LegacyMessages.fault("node hv2 is down")));
     private static final String TITLE = "[prod] CRITICAL: VM Büro is failed: x  Bcc: a@b (and 2 more)";
 
     @TempDir
@@ -103,7 +103,7 @@ class CouriersTest {
     }
 
     private void deliver(Route route) throws IOException {
-        Courier.to(new Target("t", false, caFile, proxy, route), file -> secrets.get(file.toString()))
+        NotificationSender.to(new Target("t", false, caFile, proxy, route), file -> secrets.get(file.toString()))
                 .deliver(NOTIFICATION);
     }
 

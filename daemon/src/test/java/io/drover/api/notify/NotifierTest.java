@@ -5,10 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
-import io.drover.model.Fault;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
-import io.drover.model.Reason;
+import io.drover.model.event.Reason;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.LegacyMessages;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -210,7 +210,7 @@ class NotifierTest {
     private void pass(int seconds) {
         for (int i = 0; i < seconds; i++) {
             now = now.plusSeconds(1);
-            agents.values().forEach(Notifier::look);
+            agents.values().forEach(Notifier::poll);
         }
     }
 
@@ -223,7 +223,7 @@ class NotifierTest {
         Webhook route = new Webhook(Optional.empty(), Optional.empty(), Optional.empty(), true);
         Target target = new Target("chat", isCriticalOnly, Optional.empty(), Optional.empty(), route);
         FakeAgent agent = new FakeAgent(node);
-        ToldFaults told = new ToldFaults(agent, folder.resolve(node));
+        NotifiedFaults told = new NotifiedFaults(agent, folder.resolve(node));
         agents.put(node, new Notifier(target, Duration.ofSeconds(10), this::deliver, told, agent));
     }
 
@@ -286,7 +286,7 @@ class NotifierTest {
 
         @Override
         public Optional<List<Fault>> problems() {
-            return Optional.of(problems.stream().map(OlderSentences::fault).toList());
+            return Optional.of(problems.stream().map(LegacyMessages::fault).toList());
         }
 
         @Override

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.config.HostPort;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;

@@ -1,8 +1,8 @@
 package io.drover.cli.local;
 
 import io.drover.cli.FakeCluster;
-import io.drover.cli.Services;
-import io.drover.model.FeatureLevel;
+import io.drover.cli.command.Services;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.GetStatusResponse;

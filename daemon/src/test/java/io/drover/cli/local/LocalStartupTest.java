@@ -8,7 +8,7 @@ import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
-import io.drover.model.FeatureLevel;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.AddVmResponse;
 import io.drover.proto.v1.ClusterServiceGrpc;

@@ -2,10 +2,10 @@ package io.drover.cli.output;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;

@@ -3,8 +3,8 @@ package io.drover.coordination.codec;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeRecordBuilder;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeRecordBuilder;
 import io.drover.proto.v1.Provenance;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

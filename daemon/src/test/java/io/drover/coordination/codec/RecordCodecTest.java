@@ -9,19 +9,19 @@ import com.google.protobuf.UnknownFieldSet;
 import io.drover.coordination.CoordinationException;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
-import io.drover.model.Assignments;
-import io.drover.model.ClusterSettings;
-import io.drover.model.LeaseTerms;
-import io.drover.model.MigrationResult;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationState;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.SavedState;
-import io.drover.model.StopRequest;
-import io.drover.model.VmRecord;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.SavedState;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.OperationRecord;
@@ -181,7 +181,7 @@ class RecordCodecTest {
     void fieldsOfALaterVersionSurviveInTheStepsOfAnOperation() throws Exception {
         OperationRecord.Builder later = OperationCodec.toProto(Samples.operation(), Samples.PROVENANCE).toBuilder();
         later.setSteps(0, withUnknown(later.getSteps(0).toBuilder()));
-        RecordKey<io.drover.model.Operation> key = RecordKey.of(Samples.OPERATION);
+        RecordKey<io.drover.model.operation.Operation> key = RecordKey.of(Samples.OPERATION);
 
         byte[] rewritten = RecordCodec.encode(
                 key,

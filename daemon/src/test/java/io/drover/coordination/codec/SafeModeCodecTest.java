@@ -2,8 +2,8 @@ package io.drover.coordination.codec;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicy.Mode;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FailoverPolicy.Mode;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -9,7 +9,7 @@ import io.drover.coordination.RecordKey;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
 import io.drover.proto.v1.ServerOffer;
 import io.drover.proto.v1.ZooKeeperServer;
 import java.nio.file.Path;

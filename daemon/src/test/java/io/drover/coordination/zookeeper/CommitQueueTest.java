@@ -9,7 +9,7 @@ import io.drover.coordination.Change;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.Transaction;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

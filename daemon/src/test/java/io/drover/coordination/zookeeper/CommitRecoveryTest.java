@@ -7,7 +7,7 @@ import io.drover.coordination.Versioned;
 import io.drover.coordination.WriteEvidence;
 import io.drover.coordination.WriteEvidence.Fate;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
 import io.drover.proto.v1.Provenance;
 import java.util.List;
 import java.util.Optional;

@@ -1,29 +1,29 @@
 package io.drover.engine.agent;
 
-import io.drover.model.Assignments;
-import io.drover.model.Care;
-import io.drover.model.ClosedHandles;
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
-import io.drover.model.HostedVm;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.ReadySign;
-import io.drover.model.ReplicationRole;
-import io.drover.model.StopRequest;
-import io.drover.model.Survey;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.report.ClosedHandles;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.HostedVm;
+import io.drover.model.report.Survey;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -141,7 +141,7 @@ final class ArbitraryEvents {
             case 5 -> old.withStopRequest(new StopRequest(OPERATION, any(StopRequest.Way.values())));
             case 6 -> old.withoutStopRequest();
             case 7 -> old.withOutsideAct(any(OutsideAct.Kind.values()), node);
-            case 8 -> old.withSpec(spec.withCare(any(Care.values())).withUnleased(oneIn(2)));
+            case 8 -> old.withSpec(spec.withCare(any(ProtectionLevel.values())).withUnleased(oneIn(2)));
             default -> placed;
         };
         records.compute(vm, (id, before) -> oneIn(15) ? null : next);
@@ -179,10 +179,10 @@ final class ArbitraryEvents {
             return oneIn(15)
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), found);
-        } else if (decision instanceof NodeDecision.Look look) {
+        } else if (decision instanceof NodeDecision.Poll poll) {
             List<GuestStatus> all = new ArrayList<>(guests.values());
             all.addAll(lookalikes.values());
-            return oneIn(15) ? new NodeEvent.LookFailed(look.id(), "away") : new NodeEvent.Looked(look.id(), all);
+            return oneIn(15) ? new NodeEvent.LookFailed(poll.id(), "away") : new NodeEvent.Looked(poll.id(), all);
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
             List<HostedVm> all = guests.values().stream().map(HostedVm::of).toList();
             return new NodeEvent.Surveyed(survey.id(), Optional.of(new Survey(all, HostAbilities.UNKNOWN)));
@@ -212,7 +212,7 @@ final class ArbitraryEvents {
             return new NodeEvent.Tick();
         }
         return switch (asked.call().kind()) {
-            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY -> new NodeEvent.Tick();
+            case COPY_DEFINITION, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY -> new NodeEvent.Tick();
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM ->
                 new NodeEvent.HandlesClosed(asked.vm(), asked.id(), new ClosedHandles(1, ""));
             case TRY_DISKS -> outcome(asked.vm(), asked.id(), GuestState.RUNNING);

@@ -3,10 +3,10 @@ package io.drover.engine.agent;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;

@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Grounds;
+import io.drover.model.event.Grounds;
 import org.junit.jupiter.api.Test;
 
 class ConfirmationTest {

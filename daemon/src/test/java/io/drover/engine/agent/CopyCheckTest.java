@@ -4,16 +4,16 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Care;
-import io.drover.model.DesiredState;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.OtherCopy;
-import io.drover.model.Phase;
-import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -89,7 +89,7 @@ class CopyCheckTest {
         world.change(world.record(VM)
                 .withSpec(original.spec()
                         .withDefinition("b.vmcx")
-                        .withCare(Care.MOVED)
+                        .withCare(ProtectionLevel.MOVED)
                         .withUnleased(true))
                 .assignedTo(SELF)
                 .claimedBy(SELF, 1));

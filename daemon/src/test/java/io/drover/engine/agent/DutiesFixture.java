@@ -1,14 +1,14 @@
 package io.drover.engine.agent;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.Optional;
 

@@ -2,17 +2,17 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.Grounds;
-import io.drover.model.GuestState;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
-import io.drover.model.StorageMove;
-import io.drover.model.StoragePlan;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Grounds;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,7 +173,7 @@ class DutiesTest extends DutiesFixture {
                 "moving elsewhere",
                 "stopped");
         for (String phase : phases) {
-            for (VmRecord vm : wishes()) {
+            for (VmRecord vm : preferences()) {
                 for (LocalGuest guest : guests()) {
                     assertThat(name(next(record(vm, phase(phase)), guest)))
                             .as("%s, %s, %s", phase, vm, guest)
@@ -195,7 +195,7 @@ class DutiesTest extends DutiesFixture {
 
     @Test
     void nothingIsDoneWhileAMigrationOfTheVmIsUnderWayHere() {
-        for (VmRecord vm : wishes()) {
+        for (VmRecord vm : preferences()) {
             for (LocalGuest guest : guests()) {
                 for (String phase : List.of("assigned", "placed", "leaving", "coming", "placed elsewhere", "stopped")) {
                     assertThat(next(record(vm, phase(phase)), guest.withSession(true)))
@@ -205,7 +205,7 @@ class DutiesTest extends DutiesFixture {
         }
     }
 
-    private static List<VmRecord> wishes() {
+    private static List<VmRecord> preferences() {
         StopRequest request = StopRequest.of(OPERATION, true);
         return List.of(
                 ADDED,

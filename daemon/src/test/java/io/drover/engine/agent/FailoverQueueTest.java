@@ -4,16 +4,16 @@ import static io.drover.engine.agent.NodeWorld.SELF;
 import static io.drover.engine.agent.NodeWorld.vm;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FeatureLevel;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
-import io.drover.model.Takeover;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpecBuilder;
 import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.BeforeEach;
@@ -55,13 +55,16 @@ class FailoverQueueTest {
         while (world.asked.stream().anyMatch(isDue)) {
             NodeDecision next = world.asked.stream().filter(isDue).findFirst().orElseThrow();
             world.asked.remove(next);
-            world.give(isCall(next, GuestCall.Kind.TAKE_OVER) ? takenOver((NodeDecision.Call) next) : world.act(next));
+            world.give(
+                    isCall(next, GuestCall.Kind.COPY_DEFINITION)
+                            ? takenOver((NodeDecision.Call) next)
+                            : world.act(next));
         }
     }
 
     private static NodeEvent takenOver(NodeDecision.Call call) {
         String copy = call.spec().definition().replace(OLD_FOLDER, NEW_FOLDER);
-        return new NodeEvent.TakenOver(call.vm(), call.id(), new Takeover.Result(copy, ""));
+        return new NodeEvent.DefinitionCopied(call.vm(), call.id(), new DefinitionImport.Result(copy, ""));
     }
 
     private static boolean isCall(NodeDecision decision, GuestCall.Kind kind) {
@@ -81,9 +84,9 @@ class FailoverQueueTest {
 
     @Test
     void vmsWithASlotArePreparedFirst() {
-        runUpTo(GuestCall.Kind.TAKE_OVER);
+        runUpTo(GuestCall.Kind.COPY_DEFINITION);
 
-        assertThat(pending(GuestCall.Kind.TAKE_OVER)).containsExactlyInAnyOrder(vm(1), vm(2), vm(3), vm(4));
+        assertThat(pending(GuestCall.Kind.COPY_DEFINITION)).containsExactlyInAnyOrder(vm(1), vm(2), vm(3), vm(4));
     }
 
     @Test

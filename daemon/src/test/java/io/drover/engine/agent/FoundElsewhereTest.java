@@ -2,11 +2,11 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.Vitals;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Vitals;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

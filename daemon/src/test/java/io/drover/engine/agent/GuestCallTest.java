@@ -3,9 +3,9 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalStateException;
 
-import io.drover.model.Grounds;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.event.Grounds;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

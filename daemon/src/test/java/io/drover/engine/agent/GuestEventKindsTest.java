@@ -3,10 +3,10 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.guard.GuardWatch;
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -2,13 +2,13 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -2,11 +2,11 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.OutsideAct;
-import io.drover.model.VmRecord;
+import io.drover.model.node.LeaseState;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -2,11 +2,11 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import org.junit.jupiter.api.Test;
 
 class KnownRecordTest {

@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseState;
+import io.drover.model.node.LeaseState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -5,15 +5,15 @@ import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.migration.Recovery;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -204,7 +204,7 @@ class LeftByMigrationTest {
         world.give(new NodeEvent.MigrationBegan(VmSpec.of(VM, 1)));
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
-        NodeEvent before = world.act(world.next(NodeDecision.Look.class));
+        NodeEvent before = world.act(world.next(NodeDecision.Poll.class));
         world.guests.put(VM, GuestState.RUNNING);
         world.write(world.record(VM).claimedBy(SELF, 1));
 

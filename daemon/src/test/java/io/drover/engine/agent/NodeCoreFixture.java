@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.VmRecord;
 
 /** A node and one VM for the tests of {@link NodeCore}. */
 abstract class NodeCoreFixture {

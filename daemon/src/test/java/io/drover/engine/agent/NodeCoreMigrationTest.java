@@ -4,12 +4,12 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
-import io.drover.model.MigrationResult;
-import io.drover.model.Phase;
-import io.drover.model.VmSpec;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -108,7 +108,7 @@ class NodeCoreMigrationTest extends NodeCoreFixture {
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
         GuestStatus held = new GuestStatus(VM, GuestState.PAUSED, 1, true, "", "", "", false);
-        world.give(new NodeEvent.Looked(world.next(NodeDecision.Look.class).id(), List.of(held)));
+        world.give(new NodeEvent.Looked(world.next(NodeDecision.Poll.class).id(), List.of(held)));
         assertThat(world.isAsked(NodeDecision.Call.class)).isFalse();
 
         world.become(LeaseState.ENDING);

@@ -4,10 +4,10 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.Phase;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -2,22 +2,22 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Assignments;
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.FencingState;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -314,8 +314,8 @@ class NodeWorld {
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
             return new NodeEvent.Surveyed(survey.id(), Optional.empty());
-        } else if (decision instanceof NodeDecision.Look look) {
-            return hypervisor.look(look);
+        } else if (decision instanceof NodeDecision.Poll poll) {
+            return hypervisor.poll(poll);
         } else if (decision instanceof NodeDecision.Commit commit) {
             return isStoreAway || !isStored(commit)
                     ? new NodeEvent.NotCommitted(commit.vm(), commit.id(), "conflict")

@@ -1,11 +1,11 @@
 package io.drover.engine.agent;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseState;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Vitals;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -18,7 +18,7 @@ final class NodeWorldHypervisor {
         this.world = world;
     }
 
-    NodeEvent look(NodeDecision.Look look) {
+    NodeEvent poll(NodeDecision.Poll poll) {
         List<GuestStatus> seen = new ArrayList<>();
         seen.addAll(world.namesakes);
         world.guests.forEach((vm, state) -> seen.add(new GuestStatus(
@@ -34,7 +34,7 @@ final class NodeWorldHypervisor {
                         world.definition,
                         false)
                 .withVitals(state.isInMemory() ? world.vitals : Vitals.UNKNOWN)));
-        return new NodeEvent.Looked(look.id(), seen);
+        return new NodeEvent.Looked(poll.id(), seen);
     }
 
     NodeEvent call(NodeDecision.Call decision) {
@@ -58,8 +58,14 @@ final class NodeWorldHypervisor {
                 world.sending.remove(vm);
                 yield new NodeEvent.Done(vm, id);
             }
-            case TAKE_OVER, LOCATE, RETIRE, RETIRE_TO_START, SEPARATE, TIDY, CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM ->
-                throw new AssertionError("not modelled: " + decision);
+            case COPY_DEFINITION,
+                    LOCATE,
+                    RETIRE,
+                    RETIRE_TO_START,
+                    SEPARATE,
+                    TIDY,
+                    CLOSE_HANDLES,
+                    CLOSE_HANDLES_BY_WINRM -> throw new AssertionError("not modelled: " + decision);
         };
     }
 

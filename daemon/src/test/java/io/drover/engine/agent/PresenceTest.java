@@ -2,7 +2,7 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import org.junit.jupiter.api.Test;
 
 class PresenceTest {

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.drover.engine.agent.ProbeVerdict.Rule;
-import io.drover.model.HealthLevel;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.SplittableRandom;

@@ -2,14 +2,14 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.Grounds;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Grounds;
+import io.drover.model.node.LeaseState;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -4,16 +4,16 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
-import io.drover.model.StorageMove;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -4,11 +4,11 @@ import static io.drover.engine.agent.NodeWorld.OTHER;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmRecordBuilder;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmRecordBuilder;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -2,17 +2,17 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Assignment;
-import io.drover.model.AssignmentRole;
-import io.drover.model.Assignments;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.AssignmentRole;
+import io.drover.model.vm.Assignments;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;

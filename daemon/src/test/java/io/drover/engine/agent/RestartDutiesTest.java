@@ -2,16 +2,16 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FailoverPolicyBuilder;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -2,11 +2,11 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.Replication;
-import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
 import java.time.Duration;
 import java.util.Map;
 import org.junit.jupiter.api.Test;

@@ -2,16 +2,16 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Assignment;
-import io.drover.model.AssignmentRole;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.vm.Assignment;
+import io.drover.model.vm.AssignmentRole;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -54,15 +54,15 @@ class TrackedVmTest {
     void aRecordOfAnotherStayForgetsTheTroubleOfTheOneBefore() {
         VmRecord here = ownedBy(SELF);
         vm.keep(new ReadRecord(here), 1, SELF);
-        vm.stay().trouble = "no disk";
+        vm.ownership().trouble = "no disk";
         vm.handOver.backOff(NOW);
         vm.keep(new ReadRecord(here.withDesired(DesiredState.OFF)), 1, SELF);
-        assertThat(vm.stay().trouble).isEqualTo("no disk");
+        assertThat(vm.ownership().trouble).isEqualTo("no disk");
         assertThat(vm.handOver.nextTryAt()).isAfter(NOW);
 
         vm.keep(new ReadRecord(here.stopped(SELF).assignedTo(OTHER)), 1, SELF);
 
-        assertThat(vm.stay().trouble).isEmpty();
+        assertThat(vm.ownership().trouble).isEmpty();
         assertThat(vm.handOver.nextTryAt()).isBefore(NOW);
     }
 

@@ -3,14 +3,14 @@ package io.drover.engine.agent;
 import static io.drover.engine.agent.NodeWorld.SELF;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
 import io.drover.model.VmId;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
@@ -91,7 +91,7 @@ class UnansweredCallsTest {
         world.runsHere(VM);
         world.now = world.now.plusSeconds(1);
         world.give(new NodeEvent.Tick());
-        world.give(new NodeEvent.LookFailed(world.next(NodeDecision.Look.class).id(), "no answer"));
+        world.give(new NodeEvent.LookFailed(world.next(NodeDecision.Poll.class).id(), "no answer"));
         world.guests.put(VM, GuestState.OFF);
 
         world.pass(Duration.ofSeconds(2));

@@ -2,9 +2,9 @@ package io.drover.engine.agent;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.ReadySign;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.ReadySign;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

@@ -5,12 +5,12 @@ import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.FencingState;
-import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.PowerState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -26,7 +26,7 @@ final class FakeCoordinatorShell {
     private final TreeMap<NodeId, NodeView.Heard> heard = new TreeMap<>();
     private final TreeSet<NodeId> switchedOff = new TreeSet<>();
     private final TreeMap<String, String> unreadable = new TreeMap<>();
-    private EvidenceCollector takeovers = new EvidenceCollector(COORDINATOR, List.of());
+    private EvidenceCollector collector = new EvidenceCollector(COORDINATOR, List.of());
     private long epoch = 1;
     private Instant since = ClusterModel.START.minusSeconds(3600);
 
@@ -35,7 +35,7 @@ final class FakeCoordinatorShell {
     }
 
     ClusterView view() {
-        return takeovers.seen(stored());
+        return collector.seen(stored());
     }
 
     /** Begins a new epoch with no reports and no evidence. */
@@ -47,7 +47,7 @@ final class FakeCoordinatorShell {
     }
 
     void resetEvidence() {
-        takeovers = new EvidenceCollector(COORDINATOR, devices());
+        collector = new EvidenceCollector(COORDINATOR, devices());
     }
 
     void unreadable(String path) {
@@ -112,21 +112,21 @@ final class FakeCoordinatorShell {
                     .filter(this::isReached)
                     .forEach(voter -> {
                         Duration promised = voter.lease().revoke(revoke.node(), revoke.incarnation());
-                        takeovers.revoked(
+                        collector.revoked(
                                 voter.id(), revoke.node(), revoke.incarnation(), cluster.now, cluster.now, promised);
                     });
         } else if (duty instanceof FencingDuty.Announce announce) {
             announce.nodes().stream()
                     .map(cluster.hosts::get)
                     .filter(this::isReached)
-                    .forEach(voter -> takeovers.announced(
+                    .forEach(voter -> collector.announced(
                             voter.id(), announce.voters(), voter.lease().announce(announce)));
         } else if (duty instanceof FencingDuty.AskPower ask) {
             PowerState state = cluster.host(ask.node()).isPowered() ? PowerState.ON : PowerState.OFF;
-            takeovers.power(ask.node(), cluster.now, cluster.now, state);
+            collector.power(ask.node(), cluster.now, cluster.now, state);
         } else if (duty instanceof FencingDuty.SwitchOff off) {
             // It says yes, and does so a second later.
-            takeovers.offSent(off.node(), cluster.now);
+            collector.offSent(off.node(), cluster.now);
             switchedOff.add(off.node());
         }
     }

@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator;
 
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.LeaseState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,15 +1,15 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.DesiredState;
-import io.drover.model.DrainPolicy;
-import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

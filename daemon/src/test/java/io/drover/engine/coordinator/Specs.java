@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator;
 
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.stream.Stream;
 

@@ -2,17 +2,17 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Care;
-import io.drover.model.DiskSpec;
-import io.drover.model.FeatureLevel;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.NodeReportBuilder;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmTraits;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.NodeReportBuilder;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmTraits;
 import java.time.Instant;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -81,7 +81,7 @@ class StorageOrdersTest {
     @Test
     void aDiskThatAnUnprotectedGuestOfTheFencedHostHasTooIsNot() {
         List<DiskSpec> disks = List.of(new DiskSpec("\\\\fs\\vms\\data.vhdx", "vhdx"));
-        cluster.running(Specs.of("rescue", 1).withDisks(disks).withCare(Care.MOVED), "hv1");
+        cluster.running(Specs.of("rescue", 1).withDisks(disks).withCare(ProtectionLevel.MOVED), "hv1");
         cluster.running(Specs.of("db", 4).withDisks(disks).withTraits(VmTraits.UNKNOWN.withHost("pc-hv1")), "hv1")
                 .ticks(2);
         cluster.host("hv1").powerOff();

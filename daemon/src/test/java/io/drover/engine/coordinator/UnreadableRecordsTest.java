@@ -2,14 +2,14 @@ package io.drover.engine.coordinator;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DesiredState;
-import io.drover.model.FencingState;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
-import io.drover.model.Phase;
+import io.drover.model.node.FencingState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;

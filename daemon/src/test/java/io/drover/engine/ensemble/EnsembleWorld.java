@@ -3,8 +3,8 @@ package io.drover.engine.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.ensemble.ModelServer.Members;
-import io.drover.model.FencingState;
-import io.drover.model.Racks;
+import io.drover.model.node.FencingState;
+import io.drover.model.settings.Racks;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

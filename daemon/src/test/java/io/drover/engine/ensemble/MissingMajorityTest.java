@@ -5,10 +5,10 @@ import static io.drover.engine.ensemble.ServerCondition.INTACT;
 import static io.drover.engine.ensemble.ServerCondition.SILENT;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultRemedy;
 import io.drover.model.NodeId;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultRemedy;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

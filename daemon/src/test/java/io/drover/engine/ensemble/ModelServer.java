@@ -1,7 +1,7 @@
 package io.drover.engine.ensemble;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
 import java.time.Instant;
 import java.util.Set;
 import java.util.TreeSet;

@@ -3,9 +3,9 @@ package io.drover.engine.ensemble;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.Rack;
+import io.drover.model.settings.Racks;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

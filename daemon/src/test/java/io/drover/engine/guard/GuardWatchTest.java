@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardWatch.Act;
-import io.drover.model.Grounds;
 import io.drover.model.VmId;
+import io.drover.model.event.Grounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -11,10 +11,10 @@ import static io.drover.engine.lease.Voting.seconds;
 import static io.drover.engine.lease.Voting.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseTerms;
-import io.drover.model.RenewalSeen;
 import io.drover.model.UsualTerms;
-import io.drover.model.VoterSet;
+import io.drover.model.node.RenewalSeen;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;

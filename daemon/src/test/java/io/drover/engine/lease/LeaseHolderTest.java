@@ -9,8 +9,8 @@ import static io.drover.engine.lease.Voting.seconds;
 import static io.drover.engine.lease.Voting.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseState;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -9,7 +9,7 @@ import static io.drover.engine.lease.Voting.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Map;

@@ -3,10 +3,10 @@ package io.drover.engine.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.lease.ReleaseTime.Measured;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -150,11 +150,11 @@ class ReleaseTimeTest {
 
     @Test
     void hostThatIsSlowToTellOfItsGuestsIsAsSlowInLettingGoOfThem() {
-        Duration look = Duration.ofMillis(100);
+        Duration poll = Duration.ofMillis(100);
 
-        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(look).pausing())
+        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(poll).pausing())
                 .isEqualTo(Duration.ofMillis(500 + 3 * 100));
-        assertThat(ReleaseTime.NONE.busy(look)).as("there are none").isEqualTo(ReleaseTime.NONE);
+        assertThat(ReleaseTime.NONE.busy(poll)).as("there are none").isEqualTo(ReleaseTime.NONE);
     }
 
     @Test

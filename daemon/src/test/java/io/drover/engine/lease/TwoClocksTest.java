@@ -7,9 +7,9 @@ import static io.drover.engine.lease.Voting.NODE;
 import static io.drover.engine.lease.Voting.set;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.List;
 import java.util.SplittableRandom;

@@ -2,8 +2,8 @@ package io.drover.engine.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

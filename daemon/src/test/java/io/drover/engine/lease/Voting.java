@@ -1,9 +1,9 @@
 package io.drover.engine.lease;
 
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.UsualTerms;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.TreeSet;
 import java.util.stream.Stream;

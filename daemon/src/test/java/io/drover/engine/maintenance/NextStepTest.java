@@ -12,17 +12,17 @@ import io.drover.engine.maintenance.MaintenanceStep.Store;
 import io.drover.engine.maintenance.MaintenanceStep.TryDrain;
 import io.drover.engine.maintenance.MaintenanceStep.Wait;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
-import io.drover.model.Cause;
-import io.drover.model.DrainPolicy;
-import io.drover.model.DrainStatus;
-import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
-import io.drover.model.Maintenance.Setback;
-import io.drover.model.Maintenance.Stage;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
 import io.drover.model.OperationId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.Maintenance.Setback;
+import io.drover.model.maintenance.Maintenance.Stage;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.Cause;
+import io.drover.model.settings.FailbackMode;
 import io.drover.platform.messages.MaintenanceCodec;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -42,9 +42,9 @@ class NextStepTest {
     private static final MaintenanceStep RESUME = new Resume(HV1, FailbackMode.IMMEDIATE);
     private static final MaintenanceStep FAILED = new End(Ending.TOO_MANY_FAILURES, "");
 
-    private final List<ClusterSight.Node> others =
+    private final List<ClusterSnapshot.Node> others =
             new ArrayList<>(List.of(other(HV2, NodeState.UP), other(HV3, NodeState.UP)));
-    private final List<ClusterSight.Vm> vms = new ArrayList<>();
+    private final List<ClusterSnapshot.Vm> vms = new ArrayList<>();
     private final List<String> blocking = new ArrayList<>();
     private Maintenance stored = Maintenance.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
     private Optional<DrainStatus> drain = Optional.empty();
@@ -57,8 +57,8 @@ class NextStepTest {
     private long now;
     private MaintenanceRun run;
 
-    private static ClusterSight.Node other(NodeId node, NodeState state) {
-        return new ClusterSight.Node(
+    private static ClusterSnapshot.Node other(NodeId node, NodeState state) {
+        return new ClusterSnapshot.Node(
                 node,
                 false,
                 state,
@@ -72,9 +72,9 @@ class NextStepTest {
                 List.of());
     }
 
-    private ClusterSight sight() {
-        List<ClusterSight.Node> nodes = new ArrayList<>(others);
-        nodes.add(new ClusterSight.Node(
+    private ClusterSnapshot snapshot() {
+        List<ClusterSnapshot.Node> nodes = new ArrayList<>(others);
+        nodes.add(new ClusterSnapshot.Node(
                 HV1,
                 false,
                 drain.isPresent() ? NodeState.PAUSED : NodeState.UP,
@@ -82,29 +82,30 @@ class NextStepTest {
                 true,
                 false,
                 "",
-                drain.map(status -> new ClusterSight.Pause(DRAIN, status, Optional.of(Immovable.FAIL), "", "ada", "")),
-                drain.map(status -> new ClusterSight.Update(ownsPause, blocking, hasRebooted)),
+                drain.map(
+                        status -> new ClusterSnapshot.Pause(DRAIN, status, Optional.of(Immovable.FAIL), "", "ada", "")),
+                drain.map(status -> new ClusterSnapshot.Update(ownsPause, blocking, hasRebooted)),
                 Optional.empty(),
                 List.of()));
-        ClusterSight.Quorum quorum = new ClusterSight.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
+        ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
         return isSeen
-                ? new ClusterSight.Seen(true, isArmed, false, stored, quorum, nodes, vms, withoutStorage)
-                : new ClusterSight.Unseen("silence");
+                ? new ClusterSnapshot.Seen(true, isArmed, false, stored, quorum, nodes, vms, withoutStorage)
+                : new ClusterSnapshot.Unseen("silence");
     }
 
     private MaintenanceStep takeUp(Stage stage, Reboots reboots) {
         stored = stored.withStage(stage);
         run = MaintenanceRun.of(new MaintenanceTerms(DrainPolicy.DEFAULT, reboots, 0, LIMIT), stored);
-        return look();
+        return poll();
     }
 
     private void runCommand(Reboots reboots) {
         drain = Optional.of(DrainStatus.COMPLETED);
-        assertThat(takeUp(Stage.DRAINING, reboots)).isEqualTo(new Execute(HV1, Chore.COMMAND, true));
+        assertThat(takeUp(Stage.DRAINING, reboots)).isEqualTo(new Execute(HV1, MaintenanceTask.COMMAND, true));
     }
 
     private MaintenanceStep decide(StepResult result) {
-        NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(now, result, sight()));
+        NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(now, result, snapshot()));
         run = next.run();
         return next.step();
     }
@@ -114,14 +115,14 @@ class NextStepTest {
         MaintenanceStep step = decide(result);
         if (step instanceof Store store) {
             stored = store.next();
-            return look();
+            return poll();
         } else if (step instanceof Resume) {
             drain = Optional.empty();
         }
         return step;
     }
 
-    private MaintenanceStep look() {
+    private MaintenanceStep poll() {
         return after(StepResult.NONE);
     }
 
@@ -142,13 +143,13 @@ class NextStepTest {
         drain = Optional.of(DrainStatus.IN_PROGRESS);
         assertThat(after(new StepResult.Begun(DRAIN))).isEqualTo(new Follow(DRAIN));
         drain = Optional.of(DrainStatus.COMPLETED);
-        assertThat(look()).isEqualTo(new Execute(HV1, Chore.COMMAND, true));
+        assertThat(poll()).isEqualTo(new Execute(HV1, MaintenanceTask.COMMAND, true));
         assertThat(stored.stage()).isEqualTo(Stage.WORKING);
         assertThat(after(exit(0))).isEqualTo(new Wait());
         assertThat(stored.stage()).isEqualTo(Stage.RETURNING);
         incarnation++;
-        assertThat(look()).isEqualTo(RESUME);
-        assertThat(look()).isEqualTo(new TryDrain(HV2, DrainPolicy.DEFAULT));
+        assertThat(poll()).isEqualTo(RESUME);
+        assertThat(poll()).isEqualTo(new TryDrain(HV2, DrainPolicy.DEFAULT));
         assertThat(stored.done()).containsExactly(HV1);
     }
 
@@ -157,8 +158,8 @@ class NextStepTest {
         drain = Optional.of(DrainStatus.IN_PROGRESS);
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isEqualTo(new Follow(DRAIN));
         drain = Optional.of(DrainStatus.FAILED);
-        assertThat(look()).isEqualTo(RESUME);
-        assertThat(look()).isEqualTo(FAILED);
+        assertThat(poll()).isEqualTo(RESUME);
+        assertThat(poll()).isEqualTo(FAILED);
     }
 
     @Test
@@ -179,13 +180,13 @@ class NextStepTest {
     void aRestartOfTheAgentIsNoReboot() {
         runCommand(Reboots.ON_REQUEST);
         incarnation++;
-        assertThat(after(exit(194))).isEqualTo(new Execute(HV1, Chore.REBOOT_COMMAND, true));
+        assertThat(after(exit(194))).isEqualTo(new Execute(HV1, MaintenanceTask.REBOOT_COMMAND, true));
         assertThat(after(exit(0))).isEqualTo(new Wait());
         incarnation++;
         hasRebooted = Optional.of(false);
-        assertThat(look()).isEqualTo(new Wait());
+        assertThat(poll()).isEqualTo(new Wait());
         hasRebooted = Optional.of(true);
-        assertThat(look()).isEqualTo(RESUME);
+        assertThat(poll()).isEqualTo(RESUME);
     }
 
     @Test
@@ -193,7 +194,8 @@ class NextStepTest {
         stored = stored.withIncarnation(incarnation++);
         drain = Optional.of(DrainStatus.COMPLETED);
         hasRebooted = Optional.of(true);
-        assertThat(takeUp(Stage.WORKING, Reboots.ON_REQUEST)).isEqualTo(new Execute(HV1, Chore.REBOOT_COMMAND, false));
+        assertThat(takeUp(Stage.WORKING, Reboots.ON_REQUEST))
+                .isEqualTo(new Execute(HV1, MaintenanceTask.REBOOT_COMMAND, false));
         assertThat(after(new StepResult.NotStarted())).isEqualTo(RESUME);
     }
 
@@ -204,18 +206,19 @@ class NextStepTest {
         assertThat(after(exit(194))).isInstanceOf(TryDrain.class);
         assertThat(after(ALL_LEAVE)).isInstanceOf(Drain.class);
         blocking.clear();
-        assertThat(after(new StepResult.Begun(DRAIN))).isEqualTo(new Execute(HV1, Chore.REBOOT_COMMAND, true));
+        assertThat(after(new StepResult.Begun(DRAIN)))
+                .isEqualTo(new Execute(HV1, MaintenanceTask.REBOOT_COMMAND, true));
     }
 
     @Test
     void aDisarmedClusterGetsItsHostBackOnceTheCommandHasEnded() {
         runCommand(Reboots.ON_REQUEST);
         isArmed = false;
-        assertThat(after(new StepResult.Running())).isEqualTo(new Execute(HV1, Chore.COMMAND, false));
+        assertThat(after(new StepResult.Running())).isEqualTo(new Execute(HV1, MaintenanceTask.COMMAND, false));
         assertThat(after(exit(194))).isEqualTo(new Resume(HV1, FailbackMode.NONE));
-        assertThat(look()).isEqualTo(new Wait());
+        assertThat(poll()).isEqualTo(new Wait());
         isArmed = true;
-        assertThat(look()).isEqualTo(new TryDrain(HV1, DrainPolicy.DEFAULT));
+        assertThat(poll()).isEqualTo(new TryDrain(HV1, DrainPolicy.DEFAULT));
     }
 
     @Test
@@ -224,33 +227,33 @@ class NextStepTest {
         now += LIMIT.toNanos();
         assertThat(after(exit(0))).isEqualTo(new Wait());
         now += LIMIT.toNanos() - 1;
-        assertThat(look()).isEqualTo(new Wait());
+        assertThat(poll()).isEqualTo(new Wait());
         now++;
-        assertThat(look()).isEqualTo(FAILED);
+        assertThat(poll()).isEqualTo(FAILED);
     }
 
     @Test
     void whileAHostIsMissingOnlyAVmThatCouldMoveHoldsTheRunUp() {
         others.add(other(new NodeId("hv4"), NodeState.DOWN));
-        vms.add(new ClusterSight.Vm("web", Optional.empty(), true, false, Cause.NONE));
-        vms.add(new ClusterSight.Vm("dongle", Optional.empty(), false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
-        assertThat(look()).isInstanceOf(TryDrain.class);
+        assertThat(poll()).isInstanceOf(TryDrain.class);
         assertThat(after(stays("dongle"))).isEqualTo(FAILED);
     }
 
     @Test
     void aVmThatCannotLeaveDuringAStorageOutageIsWaitedFor() {
         withoutStorage = Set.of(HV2, HV3);
-        vms.add(new ClusterSight.Vm("web", Optional.empty(), true, false, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
     }
 
     @Test
     void nothingMovesIfAWatchedVmWouldStay() {
-        vms.add(new ClusterSight.Vm("lab", Optional.of(HV1), true, false, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, Cause.NONE));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("lab"))).isEqualTo(FAILED);
     }
@@ -268,7 +271,7 @@ class NextStepTest {
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isEqualTo(new Wait());
         stored = stored.withIsPaused(true).revised();
         isSeen = true;
-        assertThat(look()).isEqualTo(new End(Ending.PAUSED, ""));
+        assertThat(poll()).isEqualTo(new End(Ending.PAUSED, ""));
     }
 
     @Test
@@ -286,7 +289,7 @@ class NextStepTest {
         isSeen = false;
         assertThat(after(new StepResult.Unanswered(""))).isEqualTo(new Wait());
         isSeen = true;
-        assertThat(look()).isEqualTo(FAILED);
+        assertThat(poll()).isEqualTo(FAILED);
         assertThat(stored).isEqualTo(written);
     }
 

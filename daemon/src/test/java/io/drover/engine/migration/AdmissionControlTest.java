@@ -12,11 +12,11 @@ import static io.drover.engine.migration.Fixture.TOUCHED;
 import static io.drover.engine.migration.Fixture.VM;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -101,7 +101,7 @@ class AdmissionControlTest {
     @Test
     void aMissingNetworkIsNamed() {
         MigrationOffer offer = new MigrationOffer(
-                io.drover.model.VmSpec.of(VM, MEMORY)
+                io.drover.model.vm.VmSpec.of(VM, MEMORY)
                         .withNetworks(List.of("lan", "dmz"))
                         .withPriority(MIGRATING.spec().priority())
                         .withFailback(MIGRATING.spec().failback()),

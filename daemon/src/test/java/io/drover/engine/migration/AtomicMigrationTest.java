@@ -7,9 +7,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.migration.Fixture.Source;
 import io.drover.engine.migration.Fixture.Target;
-import io.drover.model.GuestState;
-import io.drover.model.MigrationResult;
-import io.drover.model.Phase;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

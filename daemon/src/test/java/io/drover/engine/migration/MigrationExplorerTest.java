@@ -2,13 +2,13 @@ package io.drover.engine.migration;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.StoragePlan;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;

@@ -3,10 +3,10 @@ package io.drover.engine.migration;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.vm.MigrationResult;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,16 +1,16 @@
 package io.drover.engine.migration;
 
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveProgress;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

@@ -5,9 +5,9 @@ import static io.drover.engine.migration.Fixture.B;
 import static io.drover.engine.migration.Fixture.act;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Phase;
-import io.drover.model.StoragePlan;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;

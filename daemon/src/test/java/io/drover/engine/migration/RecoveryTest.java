@@ -9,11 +9,11 @@ import static io.drover.engine.migration.Fixture.PLACED;
 import static io.drover.engine.migration.Fixture.TAKEN_BACK;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -13,10 +13,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.migration.Fixture.Source;
 import io.drover.engine.migration.SourceMigration.State;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

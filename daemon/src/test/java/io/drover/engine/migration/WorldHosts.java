@@ -1,8 +1,8 @@
 package io.drover.engine.migration;
 
-import io.drover.model.MigrationResult;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
 

@@ -1,9 +1,9 @@
 package io.drover.engine.migration;
 
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

@@ -1,7 +1,7 @@
 package io.drover.engine.migration;
 
-import io.drover.model.GuestState;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /** The target agent of a {@link MigrationWorld}. */

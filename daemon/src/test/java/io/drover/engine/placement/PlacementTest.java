@@ -2,12 +2,12 @@ package io.drover.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;

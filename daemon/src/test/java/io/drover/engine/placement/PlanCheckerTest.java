@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.placement.PlanChecker.Move;
 import io.drover.engine.placement.PlanChecker.Veto;
-import io.drover.model.AffinityRule;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Racks;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

@@ -2,13 +2,13 @@ package io.drover.engine.placement;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.AffinityRule;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
-import io.drover.model.Racks;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
@@ -56,7 +56,7 @@ class PlannerTest {
         plan.shifts().forEach(shift -> moves.add(shift.move()));
         plan.placed()
                 .forEach(placed -> placed.demand()
-                        .party()
+                        .group()
                         .movers()
                         .forEach(vm -> moves.add(new PlanChecker.Move(vm, SOURCE, placed.target()))));
         assertThat(PlanChecker.check(all, moves, rules, Racks.NONE)).isEmpty();

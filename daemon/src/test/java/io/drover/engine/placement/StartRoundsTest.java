@@ -3,12 +3,12 @@ package io.drover.engine.placement;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;

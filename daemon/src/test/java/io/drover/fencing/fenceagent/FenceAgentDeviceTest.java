@@ -8,7 +8,7 @@ import io.drover.config.FencingConfig;
 import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

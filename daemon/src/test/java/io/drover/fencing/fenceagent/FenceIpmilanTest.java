@@ -9,7 +9,7 @@ import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingDeviceContract;
 import io.drover.fencing.FencingException;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;

@@ -14,7 +14,7 @@ import io.drover.fencing.FencingException;
 import io.drover.fencing.PowerReading;
 import io.drover.fencing.redfish.FakeRedfish.Computer;
 import io.drover.fencing.redfish.FakeRedfish.Strange;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import io.drover.tls.SelfSigned;
 import java.io.IOException;
 import java.nio.file.Files;

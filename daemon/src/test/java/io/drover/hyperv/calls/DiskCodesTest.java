@@ -3,7 +3,7 @@ package io.drover.hyperv.calls;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.calls.ErrorCodes.HostError;
-import io.drover.model.DiskAccess;
+import io.drover.model.report.DiskAccess;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

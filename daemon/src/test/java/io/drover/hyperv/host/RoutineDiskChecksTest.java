@@ -3,7 +3,7 @@ package io.drover.hyperv.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.files.ShareException;
-import io.drover.model.DiskAccess;
+import io.drover.model.report.DiskAccess;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

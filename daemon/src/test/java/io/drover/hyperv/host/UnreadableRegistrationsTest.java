@@ -3,8 +3,8 @@ package io.drover.hyperv.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.guests.SystemFacts;
-import io.drover.model.ReplicationRole;
 import io.drover.model.VmId;
+import io.drover.model.vm.ReplicationRole;
 import java.time.Instant;
 import java.util.List;
 import java.util.OptionalLong;

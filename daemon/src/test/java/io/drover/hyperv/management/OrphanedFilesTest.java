@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.management.OrphanedFiles.Handle;
 import io.drover.hyperv.management.OrphanedFiles.Share;
-import io.drover.model.Care;
-import io.drover.model.DiskSpec;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,7 +93,7 @@ class OrphanedFilesTest {
 
     @Test
     void theDisksOfAVmThatSharesOneStayOpen() {
-        VmSpec sharing = WEB.withTraits(WEB.traits().withTies(List.of(Tie.SHARED_DISK)));
+        VmSpec sharing = WEB.withTraits(WEB.traits().withMobilityLimits(List.of(MobilityLimit.SHARED_DISK)));
 
         assertThat(isClosed(sharing, SHARES, DISK)).isFalse();
         assertThat(isClosed(sharing, SHARES, STATE)).isTrue();
@@ -101,7 +101,7 @@ class OrphanedFilesTest {
 
     @Test
     void aGuestThatNoLeaseCoversMayStillRun() {
-        assertThat(isClosed(WEB.withCare(Care.MOVED), SHARES, DISK)).isFalse();
+        assertThat(isClosed(WEB.withCare(ProtectionLevel.MOVED), SHARES, DISK)).isFalse();
         assertThat(isClosed(WEB.withUnleased(true), SHARES, DISK)).isFalse();
     }
 }

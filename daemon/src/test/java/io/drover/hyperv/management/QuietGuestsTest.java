@@ -2,7 +2,7 @@ package io.drover.hyperv.management;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Vitals;
+import io.drover.model.vm.Vitals;
 import java.time.Duration;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;

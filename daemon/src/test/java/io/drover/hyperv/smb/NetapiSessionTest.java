@@ -9,7 +9,7 @@ import com.sun.jna.Native;
 import com.sun.jna.ptr.IntByReference;
 import com.sun.jna.ptr.PointerByReference;
 import io.drover.hyperv.smb.SrvsvcSession.OpenFile;
-import io.drover.model.HandleAccess;
+import io.drover.model.report.HandleAccess;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;

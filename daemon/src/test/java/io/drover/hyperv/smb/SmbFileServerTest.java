@@ -3,7 +3,7 @@ package io.drover.hyperv.smb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hyperv.smb.SrvsvcSession.OpenFile;
-import io.drover.model.ClosedHandles;
+import io.drover.model.report.ClosedHandles;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;

@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatIllegalArgumentException;
 
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
+import io.drover.model.vm.Priority;
 import java.util.List;
 import org.apache.zookeeper.common.PathUtils;
 import org.junit.jupiter.api.Test;

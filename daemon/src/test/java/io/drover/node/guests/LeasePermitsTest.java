@@ -2,7 +2,7 @@ package io.drover.node.guests;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.LeaseState;
+import io.drover.model.node.LeaseState;
 import io.drover.node.port.Permit;
 import org.junit.jupiter.api.Test;
 

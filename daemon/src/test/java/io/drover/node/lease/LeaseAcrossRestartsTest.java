@@ -4,13 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.BootMark;
 import io.drover.engine.guard.Deadlines;
-import io.drover.model.LeaseState;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
-import io.drover.model.ProtectedGuests;
-import io.drover.model.RenewalNote;
 import io.drover.model.VmId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.VoterSet;
+import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.node.port.VoterCalls;

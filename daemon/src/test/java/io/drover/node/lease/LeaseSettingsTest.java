@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.disk.BootMark;
 import io.drover.disk.NodeDisk;
-import io.drover.model.LeaseState;
-import io.drover.model.LeaseTerms;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.UsualTerms;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.Alone;
 import io.drover.node.TestDisk;
 import io.drover.node.TestLog;

@@ -3,8 +3,8 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.model.LeaseTerms;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.TestLoop;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;

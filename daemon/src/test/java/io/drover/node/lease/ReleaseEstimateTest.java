@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
 import io.drover.engine.lease.ReleaseTime;
-import io.drover.model.LeaseTerms;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import java.io.IOException;
 import java.nio.file.Path;

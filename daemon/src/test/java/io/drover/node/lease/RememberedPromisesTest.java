@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.Epoch;
 import io.drover.engine.lease.LongPromise;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.node.TestDisk;
 import java.time.Duration;
 import java.time.Instant;

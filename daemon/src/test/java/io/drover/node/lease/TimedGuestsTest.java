@@ -2,15 +2,15 @@ package io.drover.node.lease;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestControl;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.LeaseTerms;
-import io.drover.model.NodeHome;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VoterSet;
+import io.drover.model.node.NodeHome;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.Alone;
 import io.drover.node.EmptyHost;
 import io.drover.node.TestDisk;
@@ -86,7 +86,7 @@ class TimedGuestsTest {
 
     private void runs(int number) {
         host.running = number;
-        assertThat(guests.look()).isCompleted();
+        assertThat(guests.poll()).isCompleted();
     }
 
     private CompletableFuture<Void> pause(VmId vm) {
@@ -127,13 +127,13 @@ class TimedGuestsTest {
         runs(1);
         Duration usual = lead();
         host.lookTakes = Duration.ofMillis(200);
-        guests.look();
+        guests.poll();
         loop.pass(host.lookTakes);
         assertThat(lead())
                 .as("after one, which may be a short stall of the agent")
                 .isEqualTo(usual);
 
-        guests.look();
+        guests.poll();
         loop.pass(host.lookTakes);
         Duration busy = lead();
         assertThat(busy).isGreaterThan(usual);
@@ -207,7 +207,7 @@ class TimedGuestsTest {
     @Test
     void pollsAndCallsArePassedOn() {
         host.running = 2;
-        assertThat(guests.look().toCompletableFuture().join())
+        assertThat(guests.poll().toCompletableFuture().join())
                 .extracting(GuestStatus::vm)
                 .containsExactly(new VmId("vm0"), new VmId("vm1"));
 
@@ -235,7 +235,7 @@ class TimedGuestsTest {
         }
 
         @Override
-        public CompletionStage<List<GuestStatus>> look() {
+        public CompletionStage<List<GuestStatus>> poll() {
             List<GuestStatus> all = IntStream.range(0, running + paused)
                     .mapToObj(number -> new GuestStatus(
                             new VmId("vm" + number),
@@ -244,13 +244,13 @@ class TimedGuestsTest {
                             false,
                             ""))
                     .toList();
-            CompletableFuture<List<GuestStatus>> look = new CompletableFuture<>();
+            CompletableFuture<List<GuestStatus>> poll = new CompletableFuture<>();
             if (lookTakes.isZero()) {
-                look.complete(all);
+                poll.complete(all);
             } else {
-                loop.after(lookTakes, () -> look.complete(all));
+                loop.after(lookTakes, () -> poll.complete(all));
             }
-            return look;
+            return poll;
         }
 
         @Override

@@ -3,7 +3,7 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import org.junit.jupiter.api.Test;

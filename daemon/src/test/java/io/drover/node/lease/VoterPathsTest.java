@@ -3,7 +3,7 @@ package io.drover.node.lease;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
-import io.drover.model.VoterPath;
+import io.drover.model.node.VoterPath;
 import io.drover.node.port.VoterCalls;
 import java.util.ArrayList;
 import java.util.List;

@@ -2,12 +2,12 @@ package io.drover.platform.messages;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.Cause;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
 import io.drover.model.VmId;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.LegacyMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.StatusProblem;
 import java.util.List;
@@ -26,7 +26,7 @@ class FaultMessagesTest {
                 "there is no coordinator: this is what is stored | drover quorum force"
             })
     void aProblemOfAnOlderCoordinatorGetsItsAdvice(String problem, String advice) {
-        assertThat(FaultCatalog.toDo(OlderSentences.fault(problem))).endsWith(advice);
+        assertThat(FaultCatalog.toDo(LegacyMessages.fault(problem))).endsWith(advice);
     }
 
     @Test

@@ -1,9 +1,9 @@
 package io.drover.sim.bench.year;
 
-import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.vm.GuestState;
 import io.drover.sim.kernel.Journal;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimCluster;
@@ -89,7 +89,7 @@ final class Downtime implements Truth {
     }
 
     /** Call between any two events. */
-    void look() {
+    void poll() {
         long now = cluster.world().kernel().now();
         // Hours may be skipped right after a change, and must not count as what was before it.
         if (now < lookAt && cluster.disturbedAt() < lookedAt) {

@@ -1,10 +1,10 @@
 package io.drover.sim.bench.year;
 
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.settings.FailbackMode;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario.Moment;
 import java.time.Duration;

@@ -2,13 +2,13 @@ package io.drover.sim.bench.year;
 
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailbackMode;
-import io.drover.model.Fault;
-import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Fault;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Checks;
 import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Dice;
@@ -207,7 +207,7 @@ public final class Year {
 
     private void runFor(long nanos) {
         cluster.runUntil(kernel.now() + nanos, () -> {
-            downtime.look();
+            downtime.poll();
             return checks.isBroken();
         });
     }

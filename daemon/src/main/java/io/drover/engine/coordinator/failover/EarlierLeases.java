@@ -6,8 +6,8 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.lease.LongPromise;
-import io.drover.model.LeaseTerms;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Instant;
 import java.util.List;
 

@@ -10,16 +10,16 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.StartSlots;
 import io.drover.engine.lease.Drift;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.PowerState;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -55,7 +55,7 @@ public final class EvidenceCollector {
 
     private final NodeId self;
     private final TreeSet<NodeId> fenceable;
-    private final TreeMap<NodeId, FencingEvidence> takeovers = new TreeMap<>();
+    private final TreeMap<NodeId, FencingEvidence> fencingEvidence = new TreeMap<>();
     private final TreeMap<NodeId, FencingEvidence.Power> powers = new TreeMap<>();
     private final TreeMap<NodeId, Instant> offSentAt = new TreeMap<>();
 
@@ -129,7 +129,7 @@ public final class EvidenceCollector {
         }
         if (kept != null && kept.holdsFor(view)) {
             return view.with()
-                    .takeovers(kept.view.takeovers())
+                    .fencingEvidence(kept.view.fencingEvidence())
                     .findings(kept.view.findings())
                     .build();
         }
@@ -157,13 +157,16 @@ public final class EvidenceCollector {
         leaseKnownSince =
                 LeaseChanges.isKnown(view) ? leaseKnownSince.or(() -> Optional.of(view.now())) : Optional.empty();
         known.keySet().retainAll(view.nodes().keySet());
-        takeovers.keySet().retainAll(view.nodes().keySet());
+        fencingEvidence.keySet().retainAll(view.nodes().keySet());
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
         ordersEnd.values().removeIf(end -> !end.isAfter(view.now()));
         noteLeases(view);
         noteStarts(view);
-        return view.with().takeovers(takeovers).findings(findings(view)).build();
+        return view.with()
+                .fencingEvidence(fencingEvidence)
+                .findings(findings(view))
+                .build();
     }
 
     /** Records an outage of this coordinator's own node, which may predate its term. */
@@ -174,7 +177,7 @@ public final class EvidenceCollector {
 
     private void seen(VoterSet stored, Instant now) {
         if (stored.version() != voters.version()) {
-            takeovers.clear();
+            fencingEvidence.clear();
             votersKnownSince = Optional.empty();
             // Ask voters that lost their disk again: this set may add them, and their response may be lost.
             votersOnDisk.values().removeIf(version -> version == 0);
@@ -200,13 +203,13 @@ public final class EvidenceCollector {
         } else {
             sessionlessSince.putIfAbsent(node.id(), now);
         }
-        FencingEvidence evidence = takeovers.get(node.id());
+        FencingEvidence evidence = fencingEvidence.get(node.id());
         if (record.fencing() != FencingState.FENCING) {
-            takeovers.remove(node.id());
+            fencingEvidence.remove(node.id());
             offSentAt.remove(node.id());
         } else if (evidence == null || evidence.incarnation() != record.incarnation()) {
             offSentAt.remove(node.id());
-            takeovers.put(
+            fencingEvidence.put(
                     node.id(),
                     new FencingEvidence(
                             node.id(), record.incarnation(), now, new TreeMap<>(), voters.version(), Optional.empty()));
@@ -306,13 +309,13 @@ public final class EvidenceCollector {
         revocations
                 .computeIfAbsent(voter, key -> new TreeMap<>())
                 .merge(node, new Revocation(incarnation, end), Revocation::and);
-        FencingEvidence evidence = takeovers.get(node);
+        FencingEvidence evidence = fencingEvidence.get(node);
         if (evidence == null || evidence.incarnation() != incarnation || sentAt.isBefore(evidence.since())) {
             return;
         }
         TreeMap<NodeId, Instant> ends = new TreeMap<>(evidence.promiseEnds());
         ends.merge(voter, end, TimeOrder::earlier);
-        takeovers.put(
+        fencingEvidence.put(
                 node,
                 new FencingEvidence(
                         node, incarnation, evidence.since(), ends, evidence.votersVersion(), evidence.power()));
@@ -337,7 +340,7 @@ public final class EvidenceCollector {
         }
         FencingEvidence.Power power = new FencingEvidence.Power(state, sentAt, offSentAt.containsKey(node));
         powers.put(node, power);
-        FencingEvidence evidence = takeovers.get(node);
+        FencingEvidence evidence = fencingEvidence.get(node);
         if (evidence != null && !sentAt.isBefore(evidence.since())) {
             put(evidence, power);
         }
@@ -348,7 +351,7 @@ public final class EvidenceCollector {
         kept = null;
         offSentAt.put(node, at);
         ordersEnd.put(node, at.plus(OFF_TIMEOUT));
-        FencingEvidence evidence = takeovers.get(node);
+        FencingEvidence evidence = fencingEvidence.get(node);
         if (evidence != null) {
             FencingEvidence.Power before =
                     evidence.power().orElse(new FencingEvidence.Power(PowerState.UNKNOWN, at, false));
@@ -362,7 +365,7 @@ public final class EvidenceCollector {
     }
 
     private void put(FencingEvidence evidence, FencingEvidence.Power power) {
-        takeovers.put(
+        fencingEvidence.put(
                 evidence.node(),
                 new FencingEvidence(
                         evidence.node(),

@@ -5,19 +5,19 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.StorageStay;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.PowerState;
-import io.drover.model.Priority;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerState;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.Set;
@@ -27,9 +27,9 @@ import java.util.TreeSet;
  * Releases the VMs of nodes that are proved gone. A released VM has no owner ({@code Stopped}). If it should run, the
  * same round assigns it to another node under the normal start rules, or it waits if there is none.
  *
- * <p>The end of a lease proves nothing about an {@linkplain io.drover.model.VmSpec#isUnleased unleased} guest, and a
+ * <p>The end of a lease proves nothing about an {@linkplain io.drover.model.vm.VmSpec#isUnleased unleased} guest, and a
  * host without power may boot and start it. Such a VM stays with its node unless an operator confirms that it is off.
- * If its lease is only {@linkplain io.drover.model.VmSpec#isLeaseSuspended suspended}, no boot starts it, so a fencing
+ * If its lease is only {@linkplain io.drover.model.vm.VmSpec#isLeaseSuspended suspended}, no boot starts it, so a fencing
  * device's report is enough. That report is never stored, because somebody may later boot the host and start the VM.
  *
  * <p>Each write succeeds only if the records of the gone nodes it relies on are unchanged. A node that has rejoined in

@@ -5,14 +5,14 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.ReleaseProof;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.PowerState;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerState;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Comparator;
@@ -31,7 +31,7 @@ public final class Fencing {
 
     public static void advance(Round round) {
         ClusterView view = round.view();
-        for (FencingEvidence evidence : view.takeovers().values()) {
+        for (FencingEvidence evidence : view.fencingEvidence().values()) {
             // A power-off is sent only while the node is being fenced, so the proof waits for that one write.
             Optional<NodeRecord> record = round.node(evidence.node())
                     .filter(node -> isOf(evidence, node))

@@ -5,12 +5,12 @@ import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
-import io.drover.model.FencingState;
-import io.drover.model.Grounds;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.PowerState;
-import io.drover.model.VmRecord;
+import io.drover.model.event.Grounds;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -32,7 +32,7 @@ public final class FencingDuties {
      */
     public static List<FencingDuty> of(ClusterView view) {
         List<FencingDuty> duties = new ArrayList<>();
-        view.takeovers().values().forEach(evidence -> takeOver(evidence, view, duties));
+        view.fencingEvidence().values().forEach(evidence -> fence(evidence, view, duties));
         List<NodeView> silent = LostMajority.silentMembers(view);
         for (NodeView node : view.nodes().values()) {
             if (view.findings().fenceable().contains(node.id())
@@ -48,7 +48,7 @@ public final class FencingDuties {
         return duties;
     }
 
-    private static void takeOver(FencingEvidence evidence, ClusterView view, List<FencingDuty> duties) {
+    private static void fence(FencingEvidence evidence, ClusterView view, List<FencingDuty> duties) {
         TreeSet<NodeId> silent = new TreeSet<>(view.voters().members());
         silent.removeAll(evidence.promiseEnds().keySet());
         if (!silent.isEmpty()) {

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.failover;
 
-import io.drover.model.Grounds;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.event.Grounds;
+import io.drover.model.node.VoterSet;
 import java.util.Collections;
 import java.util.SortedMap;
 import java.util.SortedSet;

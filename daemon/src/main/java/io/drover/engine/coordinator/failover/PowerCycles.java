@@ -5,15 +5,15 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.PowerCycle;
-import io.drover.model.PowerCycle.Stage;
-import io.drover.model.PowerState;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerCycle;
+import io.drover.model.node.PowerCycle.Stage;
+import io.drover.model.node.PowerState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
@@ -97,7 +97,7 @@ public final class PowerCycles {
 
     /** An answer that arrives after the power-off may never be stored, because the host may take the quorum with it. */
     private static boolean awaitsFirstAnswer(NodeView node, ClusterView view) {
-        FencingEvidence evidence = view.takeovers().get(node.id());
+        FencingEvidence evidence = view.fencingEvidence().get(node.id());
         return evidence != null
                 && view.now().isBefore(evidence.since().plus(FIRST_ANSWER))
                 && !saysSinceSilence(PowerState.UNKNOWN, node, view);

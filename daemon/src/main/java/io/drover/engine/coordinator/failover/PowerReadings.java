@@ -4,8 +4,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
-import io.drover.model.PowerState;
 import io.drover.model.TimeOrder;
+import io.drover.model.node.PowerState;
 import java.time.Duration;
 import java.time.Instant;
 

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
 import java.util.Comparator;
 import java.util.Optional;
 

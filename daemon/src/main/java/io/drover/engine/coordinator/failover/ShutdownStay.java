@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.FencingState;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.OutsideAct;
-import io.drover.model.ShutdownPolicy;
-import io.drover.model.VmRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.ShutdownPolicy;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.VmRecord;
 
 /** Decides which VMs wait for their node while its host is away. */
 final class ShutdownStay {

@@ -3,11 +3,11 @@ package io.drover.engine.coordinator.failover;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.vm.Phase;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class VoterChoice {
             return surplus(view);
         }
         if (size == wanted
-                && member(view, node -> isDead(node, view) || !wishes(node, view))
+                && member(view, node -> isDead(node, view) || !preferences(node, view))
                         .isEmpty()) {
             // The common case. Ranking the other nodes would take half of a round's time.
             return Optional.empty();
@@ -183,8 +183,8 @@ public final class VoterChoice {
         if (dead.isPresent()) {
             return without(view, dead.get(), "is down; " + candidate + " votes in its place");
         }
-        boolean isStandIn = wishes(candidate, view)
-                && member(view, node -> !wishes(node, view)).isPresent();
+        boolean isStandIn = preferences(candidate, view)
+                && member(view, node -> !preferences(node, view)).isPresent();
         return isStandIn ? with(view, candidate) : Optional.empty();
     }
 
@@ -200,20 +200,20 @@ public final class VoterChoice {
 
     /** Returns the voter that somebody has asked to remove, and that will get no successor. */
     static Optional<NodeId> dismissed(ClusterView view) {
-        return member(view, node -> !wishes(node, view))
+        return member(view, node -> !preferences(node, view))
                 .filter(unused -> view.voters().members().size() > wanted(view));
     }
 
     private static Optional<Voters.Change> surplus(ClusterView view) {
-        Optional<NodeId> leaving = member(view, node -> !wishes(node, view) && isDead(node, view))
-                .or(() -> member(view, node -> !wishes(node, view)))
+        Optional<NodeId> leaving = member(view, node -> !preferences(node, view) && isDead(node, view))
+                .or(() -> member(view, node -> !preferences(node, view)))
                 .or(() -> member(view, node -> isDead(node, view)));
         return leaving.flatMap(node -> without(view, node, "is no longer wanted as a voter"));
     }
 
     /** Returns a live non-voter, preferably one configured to vote, and then one in a rack with few voters. */
     private static Optional<NodeId> candidate(ClusterView view) {
-        Optional<NodeId> wishing = outsider(view, node -> wishes(node, view));
+        Optional<NodeId> wishing = outsider(view, node -> preferences(node, view));
         return wishing.or(() -> view.voters().members().isEmpty() ? Optional.empty() : outsider(view, node -> true));
     }
 
@@ -239,7 +239,7 @@ public final class VoterChoice {
         return Optional.empty();
     }
 
-    private static boolean wishes(NodeId node, ClusterView view) {
+    private static boolean preferences(NodeId node, ClusterView view) {
         return Optional.ofNullable(view.nodes().get(node))
                 .filter(known -> known.record().voter())
                 .isPresent();

@@ -6,15 +6,15 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.Drift;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.VoterSet;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -162,7 +162,7 @@ public final class Voters {
      * survives fewer failures, so it grows as soon as no node relies on the previous one.
      */
     private static Optional<Change> wanted(ClusterView view) {
-        if (!view.takeovers().isEmpty()) {
+        if (!view.fencingEvidence().isEmpty()) {
             // Rounds are frequent during a fencing, and no change is due then.
             return Optional.empty();
         }

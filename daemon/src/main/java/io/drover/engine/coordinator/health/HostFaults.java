@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.health;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.EventKind;
-import io.drover.model.HostFault;
-import io.drover.model.NodeRecord;
-import io.drover.model.ProbeStatus;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.HostFault;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.ProbeStatus;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.health;
 
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeReport;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeMode;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.HashSet;

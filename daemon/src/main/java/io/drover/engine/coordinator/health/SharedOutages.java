@@ -2,9 +2,9 @@ package io.drover.engine.coordinator.health;
 
 import io.drover.engine.coordinator.view.HealthFindings.LostShare;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.Shares;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.Shares;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;

@@ -2,7 +2,7 @@ package io.drover.engine.coordinator.health;
 
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
-import io.drover.model.ShareReach;
+import io.drover.model.report.ShareReach;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashMap;

@@ -1,23 +1,23 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.requests.Discovery.Copy;
-import io.drover.model.ByteCount;
-import io.drover.model.Care;
-import io.drover.model.DefinitionPath;
-import io.drover.model.DesiredState;
-import io.drover.model.ErrorKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsRole;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.report.HostedVm;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsRole;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -48,7 +48,7 @@ public final class Adoption {
     }
 
     /** The VM is to be added with the {@link RolePolicies} of its role, which the node then removes. */
-    public record TakeOver(Add add, NodeId node, WindowsRole role) implements Outcome {}
+    public record AdoptRole(Add add, NodeId node, WindowsRole role) implements Outcome {}
 
     /** Nothing is to be changed. */
     public record Refused(RequestError error) implements Outcome {}
@@ -166,8 +166,10 @@ public final class Adoption {
         if (asked.hasMemory() && asked.settings().memory() != spec.memory()) {
             notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as its host says");
         }
-        if (copy.bestCare().equals(Optional.of(Care.MOVED)) && !asked.hasCare()) {
-            spec = featureLevel >= FeatureLevel.CARE ? spec.withCare(Care.MOVED).withCareProvisional(true) : spec;
+        if (copy.bestCare().equals(Optional.of(ProtectionLevel.MOVED)) && !asked.hasCare()) {
+            spec = featureLevel >= FeatureLevel.CARE
+                    ? spec.withCare(ProtectionLevel.MOVED).withCareProvisional(true)
+                    : spec;
             notes.add("it cannot be protected: " + copy.obstacle());
         }
         String name = nameInCluster(asked, copy);
@@ -205,7 +207,7 @@ public final class Adoption {
     private static Outcome ofRole(AskedVm asked, Copy copy, Add add, int featureLevel) {
         HostedVm vm = copy.vm();
         if (!asked.takesOver()) {
-            return asked.settings().care() == Care.WATCHED
+            return asked.settings().care() == ProtectionLevel.WATCHED
                     ? add
                     : refused(
                             asked.name(),
@@ -229,7 +231,7 @@ public final class Adoption {
                     "note its policies, see that its group holds nothing else, and remove it with: Get-ClusterGroup -VMId "
                             + vm.hypervisorId() + " | Remove-ClusterGroup -RemoveResources");
         }
-        return new TakeOver(add, copy.node(), vm.role().get());
+        return new AdoptRole(add, copy.node(), vm.role().get());
     }
 
     private static Refused memoryIsMissing(AskedVm asked) {

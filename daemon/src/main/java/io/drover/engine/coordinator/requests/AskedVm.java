@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /**

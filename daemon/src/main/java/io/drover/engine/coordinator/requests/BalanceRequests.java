@@ -5,10 +5,10 @@ import io.drover.engine.coordinator.scheduling.automatic.BalancePlanner;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.model.BalanceMode;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.Purpose;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.BalanceMode;
 import java.util.Optional;
 
 /** Handles requests to even out memory use. */

@@ -3,14 +3,14 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.EventKind;
-import io.drover.model.MoveKind;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.StepState;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.MoveKind;
 import java.util.Optional;
 
 /** Handles requests to cancel work in progress. */

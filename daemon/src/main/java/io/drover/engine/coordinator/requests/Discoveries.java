@@ -4,21 +4,21 @@ import io.drover.engine.coordinator.requests.Discovery.Copy;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.Care;
-import io.drover.model.ErrorKind;
-import io.drover.model.FoundVm;
-import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
-import io.drover.model.RequestException;
-import io.drover.model.ScratchNames;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
+import io.drover.model.report.FoundVm;
+import io.drover.model.report.HostedVm;
 import io.drover.model.text.NameMatch;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Printable;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ScratchNames;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -118,9 +118,13 @@ public final class Discoveries {
                         .withCpus(vm.cpus() == 0 ? spec.cpus() : vm.cpus()))
                 .orElse(vm);
         VmSpec spec = found.completing(VmSpec.of(id, sized.memory() == 0 ? Long.MAX_VALUE : sized.memory()));
-        Optional<String> obstacle =
-                spec.traits().pin().map(Tie::text).or(() -> HostSuitability.noOtherHost(view, spec, found.node()));
-        Care best = spec.traits().bestCare().atMost(obstacle.isPresent() ? Care.MOVED : Care.PROTECTED);
+        Optional<String> obstacle = spec.traits()
+                .pin()
+                .map(MobilityLimit::text)
+                .or(() -> HostSuitability.noOtherHost(view, spec, found.node()));
+        ProtectionLevel best = spec.traits()
+                .bestCare()
+                .atMost(obstacle.isPresent() ? ProtectionLevel.MOVED : ProtectionLevel.PROTECTED);
         return new Copy(
                 new FoundVm(found.node(), sized, found.definedAs()),
                 id,

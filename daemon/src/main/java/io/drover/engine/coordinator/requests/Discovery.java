@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.Care;
-import io.drover.model.FoundVm;
-import io.drover.model.HostedVm;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.report.FoundVm;
+import io.drover.model.report.HostedVm;
 import io.drover.model.text.NameMatch;
+import io.drover.model.vm.ProtectionLevel;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +37,8 @@ public record Discovery(List<Copy> copies, Map<NodeId, String> silent, Map<Strin
      * @param bestCare the most that the cluster could do for it; empty if it cannot be added
      * @param obstacle tells people why it cannot be protected; empty if it can
      */
-    public record Copy(FoundVm found, VmId id, boolean isClustered, Optional<Care> bestCare, String obstacle) {
+    public record Copy(
+            FoundVm found, VmId id, boolean isClustered, Optional<ProtectionLevel> bestCare, String obstacle) {
         public NodeId node() {
             return found.node();
         }

@@ -5,14 +5,14 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.UpdatedHost;
-import io.drover.model.ClusterSettings;
-import io.drover.model.HostTurn;
-import io.drover.model.LiveNode;
-import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
+import io.drover.model.maintenance.HostTurn;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.settings.ClusterSettings;
 import java.util.Optional;
 
 /**

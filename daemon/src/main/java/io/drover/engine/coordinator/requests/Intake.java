@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Operation;
+import io.drover.model.operation.Operation;
 import java.util.List;
 import java.util.Optional;
 

@@ -10,22 +10,22 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
-import io.drover.model.DesiredState;
-import io.drover.model.FeatureLevel;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.RefusalCode;
-import io.drover.model.StoragePlan;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -138,7 +138,7 @@ final class MigrateRequests {
             return Optional.of(Verdicts.unknownNode(view, request.target().get()));
         }
         if (vm.spec().isWatched()) {
-            return Degrees.unlessCaredFor(what(vm), vm.spec());
+            return ProtectionLevels.unlessCaredFor(what(vm), vm.spec());
         }
         Optional<String> why = immovable(view, request, vm);
         if (why.isPresent()) {
@@ -207,7 +207,9 @@ final class MigrateRequests {
             return vm.spec()
                     .traits()
                     .pin()
-                    .map(tie -> tie == Tie.LOCAL_FILES ? Tie.WITH_FILES : "change that in Hyper-V first")
+                    .map(mobilityLimit -> mobilityLimit == MobilityLimit.LOCAL_FILES
+                            ? MobilityLimit.WITH_FILES
+                            : "change that in Hyper-V first")
                     .orElse("move it with --type restart: it is stopped, and started on the other node");
         }
         return new Round(view)

@@ -1,16 +1,16 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.DiskSpec;
-import io.drover.model.ErrorKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.MachineSpec;
-import io.drover.model.RefusalCode;
-import io.drover.model.RequestError;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmSpecBuilder;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.RequestError;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MachineSpec;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmSpecBuilder;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;

@@ -1,17 +1,17 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.DrainPolicy;
-import io.drover.model.FailbackMode;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collections;
@@ -133,7 +133,7 @@ public sealed interface Request {
     /**
      * Change a VM's settings.
      *
-     * @param values keyed by setting name; see {@link io.drover.model.VmSpec#SETTINGS}
+     * @param values keyed by setting name; see {@link io.drover.model.vm.VmSpec#SETTINGS}
      */
     record SetVm(Context context, VmId vm, SortedMap<String, String> values) implements Request {
         public SetVm {

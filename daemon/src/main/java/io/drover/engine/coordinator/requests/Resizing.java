@@ -3,10 +3,10 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /**

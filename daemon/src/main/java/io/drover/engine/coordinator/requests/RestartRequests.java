@@ -8,17 +8,17 @@ import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.DesiredState;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.StopRequest;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +37,7 @@ final class RestartRequests {
         VmRecord vm = found.get();
         Round round = new Round(view);
         String what = "VM '" + vm.id() + "' is not restarted";
-        return Degrees.unlessCaredFor(what, vm.spec())
+        return ProtectionLevels.unlessCaredFor(what, vm.spec())
                 .or(() -> Verdicts.unlessRunning(view, what))
                 .or(() -> round.operationOn(vm.id())
                         .map(other -> Verdicts.refused(

@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.WindowsRole;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.WindowsRole;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;

@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Affinity;
-import io.drover.model.AffinityRule;
-import io.drover.model.FeatureLevel;
-import io.drover.model.Racks;
-import io.drover.model.RefusalCode;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.Racks;
+import io.drover.model.settings.RuleScope;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;

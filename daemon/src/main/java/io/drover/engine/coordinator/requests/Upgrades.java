@@ -5,13 +5,13 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.ClusterSettings;
-import io.drover.model.EventKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.NodeReport;
-import io.drover.model.Operation;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
 import java.util.Optional;
 
 /** Raises the cluster's {@link FeatureLevel}. That rules out a downgrade, so a cluster in use needs a request. */

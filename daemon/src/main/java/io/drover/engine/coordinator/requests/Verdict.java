@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.model.OperationId;
-import io.drover.model.RequestError;
+import io.drover.model.problem.RequestError;
 import java.util.List;
 import java.util.Optional;
 

@@ -3,23 +3,23 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.ErrorKind;
-import io.drover.model.FeatureLevel;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Reason;
-import io.drover.model.RefusalCode;
-import io.drover.model.RequestError;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Reason;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.RequestError;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 
@@ -97,7 +97,7 @@ final class Verdicts {
 
     /** Refuses a start that would use room which is kept for host failures. */
     static Optional<Verdict> unlessSpare(ClusterView view, String what, VmRecord vm, NodeId node) {
-        return SpareRoom.objection(view, vm, node)
+        return SpareCapacity.objection(view, vm, node)
                 .map(why -> refused(
                         RefusalCode.SPARE_ROOM,
                         what,

@@ -4,7 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -12,24 +12,24 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
-import io.drover.model.DesiredState;
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.Limits;
 import io.drover.model.NodeId;
-import io.drover.model.OutsideAct;
-import io.drover.model.Priority;
-import io.drover.model.Reason;
-import io.drover.model.RefusalCode;
-import io.drover.model.RequestError;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmRecordBuilder;
-import io.drover.model.VmSpec;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.problem.RequestError;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmRecordBuilder;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
@@ -137,7 +137,7 @@ final class VmAdditions {
                                 "if it is a copy that you need, import it in Hyper-V with a new GUID")))
                 .or(() -> Verdicts.unlessStorable(view, what, id))
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
-                .or(() -> Degrees.unlessStorable(view, what, request.spec()))
+                .or(() -> ProtectionLevels.unlessStorable(view, what, request.spec()))
                 .or(() -> NewMachines.refusal(view, what, request.spec()))
                 .or(() ->
                         view.isUnreadable(id) ? Optional.of(Verdicts.unreadable("VM '" + id + "'")) : Optional.empty())
@@ -158,7 +158,7 @@ final class VmAdditions {
         if (misnamed.isPresent()) {
             return misnamed.get();
         }
-        VmSpec vm = Degrees.added(view, request.spec());
+        VmSpec vm = ProtectionLevels.added(view, request.spec());
         // A guest under the lease can be paused, so a request that will not add it must not put it there.
         boolean addsRunningGuest = request.desired() == DesiredState.RUNNING
                 && !request.context().dryRun()
@@ -261,7 +261,7 @@ final class VmAdditions {
                     "or add it with --state off");
         }
         Choice.Chosen best = (Choice.Chosen) choice;
-        Choice.Chosen chosen = wanted.isEmpty() ? SpareRoom.sparing(round, vm, best) : best;
+        Choice.Chosen chosen = wanted.isEmpty() ? SpareCapacity.sparing(round, vm, best) : best;
         Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, vm, chosen.target());
         if (refusal.isPresent()) {
             return refusal.get();
@@ -285,7 +285,7 @@ final class VmAdditions {
     private static VmRecord first(ClusterView view, Request.AddVm request) {
         long sinceElection = Duration.between(view.since(), view.now()).toMillis();
         return VmRecordBuilder.builder(VmRecord.added(
-                        Degrees.added(view, NewMachines.completed(view, request.spec())), request.desired()))
+                        ProtectionLevels.added(view, NewMachines.completed(view, request.spec())), request.desired()))
                 .generation(view.epoch() * GENERATIONS_PER_EPOCH + sinceElection)
                 .build();
     }

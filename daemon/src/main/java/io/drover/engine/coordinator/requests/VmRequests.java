@@ -7,7 +7,7 @@ import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -17,26 +17,26 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseState;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.Reason;
-import io.drover.model.SavedState;
-import io.drover.model.Severity;
-import io.drover.model.StopRequest;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.LeaseState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.SavedState;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -141,7 +141,7 @@ final class VmRequests {
         VmRecord vm = known.get();
         String what = "VM '" + vm.id() + "' is not started";
         Optional<Verdict> untouchable =
-                Degrees.unlessCaredFor(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
+                ProtectionLevels.unlessCaredFor(what, vm.spec()).or(() -> Verdicts.unlessRunning(view, what));
         if (vm.isParked()) {
             NodeId host = vm.phase().node().orElseThrow();
             return Verdicts.refused(what, "the drain of " + host + " has saved it", "drover node resume " + host);
@@ -186,7 +186,7 @@ final class VmRequests {
                 wanted = Starts.ownedBy(wanted, runs);
                 standsOn = Set.of(runs.node());
             } else if (choice instanceof Choice.Chosen first) {
-                Choice.Chosen chosen = vm.spec().isProtected() ? SpareRoom.sparing(round, wanted, first) : first;
+                Choice.Chosen chosen = vm.spec().isProtected() ? SpareCapacity.sparing(round, wanted, first) : first;
                 Optional<Verdict> refusal = Verdicts.unlessSpare(view, what, wanted, chosen.target());
                 if (refusal.isPresent()) {
                     return refusal.get();
@@ -240,7 +240,7 @@ final class VmRequests {
         }
         VmRecord vm = found.get();
         String what = "VM '" + vm.id() + "' is not stopped";
-        Optional<Verdict> untouchable = Degrees.unlessCaredFor(what, vm.spec());
+        Optional<Verdict> untouchable = ProtectionLevels.unlessCaredFor(what, vm.spec());
         if (untouchable.isPresent()) {
             return untouchable.get();
         }

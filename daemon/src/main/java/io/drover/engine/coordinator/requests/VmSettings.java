@@ -4,19 +4,19 @@ import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.ErrorKind;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.RequestError;
-import io.drover.model.SettingDefinition;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.NearMiss;
 import io.drover.model.text.SizeText;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,7 +34,7 @@ final class VmSettings {
         VmRecord vm = found.get();
         VmSpec next;
         try {
-            next = Degrees.changed(resolved(view, VmSpec.SETTINGS.parse(request.values()), vm.spec()));
+            next = ProtectionLevels.changed(resolved(view, VmSpec.SETTINGS.parse(request.values()), vm.spec()));
         } catch (IllegalArgumentException e) {
             return new Verdict.Refused(RequestError.of(
                     ErrorKind.USAGE,
@@ -43,7 +43,7 @@ final class VmSettings {
                     "drover vm set --help"));
         }
         Optional<Verdict> refusal = Resizing.refusal(view, vm, next)
-                .or(() -> Degrees.refusal(view, vm, next))
+                .or(() -> ProtectionLevels.refusal(view, vm, next))
                 .or(() -> Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next));
         if (refusal.isPresent()) {
             return refusal.get();

@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.round;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationStep;
 import io.drover.model.VmId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

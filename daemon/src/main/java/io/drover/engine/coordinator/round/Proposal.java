@@ -1,14 +1,14 @@
 package io.drover.engine.coordinator.round;
 
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Reason;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.event.Reason;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
 

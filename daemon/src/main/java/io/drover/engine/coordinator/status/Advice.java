@@ -1,14 +1,14 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.FaultCatalog;
-import io.drover.model.LeaseTerms;
-import io.drover.model.MaintenanceWindow;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
+import io.drover.model.maintenance.MaintenanceWindow;
+import io.drover.model.node.NodeMode;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.DurationText;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
@@ -60,7 +60,7 @@ public final class Advice {
     private static Optional<String> onSpareRoom(ClusterView view) {
         return view.nodes().values().stream().allMatch(node -> node.record().mode() == NodeMode.ACTIVE)
                 ? Optional.empty()
-                : SpareRoom.shortage(view)
+                : SpareCapacity.shortage(view)
                         .map(why -> "the spare room is in use while a host is out of service: " + why);
     }
 

@@ -1,6 +1,6 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
@@ -9,15 +9,15 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
-import io.drover.model.Doubt;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.NodeState;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.Doubt;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,7 +85,7 @@ final class ClusterProblems {
         // A drain or a failure may use that room, and shows by itself.
         if (view.settings().placement().spareHosts() > 0
                 && view.nodes().values().stream().allMatch(node -> NodeStates.of(node, view) == NodeState.UP)) {
-            SpareRoom.shortage(view).map(FaultCatalog::noSpareRoom).ifPresent(problems::add);
+            SpareCapacity.shortage(view).map(FaultCatalog::noSpareRoom).ifPresent(problems::add);
         }
         RuleStates.broken(view)
                 .forEach(broken -> problems.add(FaultCatalog.ruleBroken(broken.rule(), broken.where(), broken.why())));

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.NodeReport;
 import io.drover.model.VmId;
+import io.drover.model.report.NodeReport;
 import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;

@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.FailoverAdviceKind;
 import io.drover.model.NodeId;
+import io.drover.model.problem.FailoverAdviceKind;
 
 /**
  * One reason why a VM's failover is slower than it could be, or cannot be estimated.

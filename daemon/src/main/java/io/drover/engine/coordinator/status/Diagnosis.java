@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.Maintenance;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmState;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -5,19 +5,19 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
-import io.drover.model.AffinityRule;
-import io.drover.model.ByteCount;
-import io.drover.model.DesiredState;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Phase;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmState;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -56,7 +56,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         sentences.add(name + " is " + words(condition.state()) + place(vm)
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
         new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
-        sentences.addAll(wishes(vm, view));
+        sentences.addAll(preferences(vm, view));
         if (vm.desired() != DesiredState.RUNNING || condition.state() != VmState.RUNNING) {
             sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off"));
         }
@@ -90,28 +90,28 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
     }
 
     /** Returns what binds the VM to nodes and to other VMs. */
-    private static List<String> wishes(VmRecord vm, ClusterView view) {
-        List<String> wishes = new ArrayList<>();
+    private static List<String> preferences(VmRecord vm, ClusterView view) {
+        List<String> preferences = new ArrayList<>();
         if (!vm.spec().possibleOwners().isEmpty()) {
-            wishes.add("it may run only on " + Summaries.names(vm.spec().possibleOwners()));
+            preferences.add("it may run only on " + Summaries.names(vm.spec().possibleOwners()));
         }
         if (!vm.spec().preferredOwners().isEmpty()) {
-            wishes.add("it prefers " + Summaries.names(vm.spec().preferredOwners()));
+            preferences.add("it prefers " + Summaries.names(vm.spec().preferredOwners()));
         }
         if (!vm.spec().startAfter().isEmpty()) {
-            wishes.add("it starts after " + Summaries.names(vm.spec().startAfter()));
+            preferences.add("it starts after " + Summaries.names(vm.spec().startAfter()));
         }
         for (AffinityRule rule : view.settings().rules()) {
             if (rule.vms().contains(vm.id())) {
                 List<VmId> others = rule.vms().stream()
                         .filter(other -> !other.equals(vm.id()))
                         .toList();
-                wishes.add("rule '" + rule.name() + "' keeps it "
+                preferences.add("rule '" + rule.name() + "' keeps it "
                         + (rule.kind() == AffinityRule.Kind.TOGETHER ? "with " : "apart from ")
                         + Summaries.names(others) + rule.scopeText() + (rule.enforced() ? "" : " where possible"));
             }
         }
-        return wishes;
+        return preferences;
     }
 
     private static String words(VmState state) {

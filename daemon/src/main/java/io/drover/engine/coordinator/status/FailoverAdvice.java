@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.ByteCount;
-import io.drover.model.FailoverAdviceKind;
+import io.drover.model.problem.FailoverAdviceKind;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
 import java.util.Comparator;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.UnknownWait;
+import io.drover.model.problem.UnknownWait;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.status;
 
-import io.drover.model.Replication;
-import io.drover.model.ReplicationFindingKind;
-import io.drover.model.ReplicationHealth;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationFindingKind;
+import io.drover.model.vm.ReplicationHealth;
 import java.util.Comparator;
 import java.util.List;
 

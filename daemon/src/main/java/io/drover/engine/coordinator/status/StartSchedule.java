@@ -3,7 +3,7 @@ package io.drover.engine.coordinator.status;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

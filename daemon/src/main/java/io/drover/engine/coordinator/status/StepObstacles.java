@@ -4,11 +4,11 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
 import io.drover.engine.coordinator.scheduling.operations.Operations;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.Obstacle;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.StepState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.Obstacle;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 

@@ -2,15 +2,15 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.Care;
-import io.drover.model.FailoverAdviceKind;
-import io.drover.model.HandleAccess;
-import io.drover.model.Shares;
-import io.drover.model.StorageFacts;
-import io.drover.model.StorageFacts.ShareFacts;
-import io.drover.model.Tie;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.FailoverAdviceKind;
+import io.drover.model.report.HandleAccess;
+import io.drover.model.report.StorageFacts;
+import io.drover.model.report.StorageFacts.ShareFacts;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -31,7 +31,7 @@ final class StorageDelays {
         this.closesHandles = view.settings().failover().closeHandles();
         this.unprotectedDisks = view.vms().values().stream()
                 .map(VmRecord::spec)
-                .filter(vm -> vm.isUnleased() || vm.degree() != Care.PROTECTED)
+                .filter(vm -> vm.isUnleased() || vm.degree() != ProtectionLevel.PROTECTED)
                 .flatMap(StorageDelays::disks)
                 .collect(Collectors.toSet());
     }
@@ -39,7 +39,8 @@ final class StorageDelays {
     /** Returns why the target would not close all of the owner's handles on a VM's files; empty if it would. */
     List<DelayCause> ofHandles(VmSpec vm, NodeView owner, NodeView target) {
         List<DelayCause> causes = new ArrayList<>();
-        if (vm.traits().ties().contains(Tie.SHARED_DISK) || disks(vm).anyMatch(unprotectedDisks::contains)) {
+        if (vm.traits().mobilityLimits().contains(MobilityLimit.SHARED_DISK)
+                || disks(vm).anyMatch(unprotectedDisks::contains)) {
             causes.add(DelayCause.of(FailoverAdviceKind.SHARED_DISK, "", owner.id()));
         }
         Stream.concat(Stream.of(vm.definition()), disks(vm))

@@ -5,9 +5,9 @@ import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
 import io.drover.engine.coordinator.scheduling.automatic.RoomMaking;
 import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
-import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings.HostDoubt;
 import io.drover.engine.coordinator.view.HostSuitability;
@@ -17,17 +17,17 @@ import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.StartRounds;
 import io.drover.engine.placement.WhatIf;
-import io.drover.model.DesiredState;
-import io.drover.model.Doubt;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Doubt;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -106,7 +106,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
     /** Plans two losses for each host, which takes a few tenths of a second in the largest cluster. */
     public static Validation of(ClusterView view) {
         Round round = new Round(view);
-        WhatIf losses = SpareRoom.failovers(round);
+        WhatIf losses = SpareCapacity.failovers(round);
         WhatIf moves = new WhatIf(round.hosts(), round.affinity(), node -> leaving(view, node), 0);
         FailoverEstimator estimator = new FailoverEstimator(view);
         Map<VmId, Outlook> failovers = new HashMap<>();
@@ -126,7 +126,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return vm.phase()
                 .node()
                 .filter(node -> view.node(node).isPresent())
-                .map(node -> failovers(round, node, SpareRoom.failovers(round), new FailoverEstimator(view))
+                .map(node -> failovers(round, node, SpareCapacity.failovers(round), new FailoverEstimator(view))
                         .get(vm.id()));
     }
 
@@ -136,7 +136,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 new StartRounds(
                         (hosts, demands) -> RoomMaking.plan(round, hosts, demands),
                         name -> round.vm(name)
-                                .filter(vm -> StartWishes.waitsForHost(round, vm))
+                                .filter(vm -> StartPolicy.waitsForHost(round, vm))
                                 .isPresent()),
                 priority -> preemptible(round.view(), node, priority));
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
@@ -214,7 +214,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
         return round.affinity()
                 .tiedTo(vm.id())
                 .flatMap(name -> round.vm(name).stream())
-                .filter(other -> StartWishes.waitsForHost(round, other))
+                .filter(other -> StartPolicy.waitsForHost(round, other))
                 .findFirst()
                 .map(other -> Outlook.forbidden(Obstacles.partnerWaits(vm.id(), other.id())));
     }
@@ -248,7 +248,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 .sorted()
                 .flatMap(name -> round.vm(name).stream())
                 .filter(other -> other.phase() instanceof Phase.Stopped
-                        ? StartWishes.startsByItself(round, other)
+                        ? StartPolicy.startsByItself(round, other)
                         : other.spec().failsOver()
                                 && neighbours.containsKey(other.id())
                                 && !neighbours.get(other.id()).isPossible())

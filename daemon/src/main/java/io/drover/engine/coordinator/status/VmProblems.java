@@ -8,25 +8,25 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
-import io.drover.model.Care;
-import io.drover.model.Cause;
-import io.drover.model.CopyReport;
-import io.drover.model.DesiredState;
-import io.drover.model.Fault;
-import io.drover.model.FaultCatalog;
-import io.drover.model.FaultKind;
-import io.drover.model.FaultRemedy;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestReport;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.OtherCopy;
-import io.drover.model.Phase;
-import io.drover.model.Vitals;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmState;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -103,7 +103,8 @@ final class VmProblems {
     }
 
     private static Optional<Fault> ofCare(VmRecord vm) {
-        boolean lacksCare = vm.spec().care() == Care.PROTECTED && !vm.spec().isProtected();
+        boolean lacksCare =
+                vm.spec().care() == ProtectionLevel.PROTECTED && !vm.spec().isProtected();
         return lacksCare && vm.desired() == DesiredState.RUNNING
                 ? Optional.of(FaultCatalog.vmUnprotected(vm.spec()))
                 : Optional.empty();

@@ -1,13 +1,13 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.ClusterSettings;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.Purpose;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VoterSet;
+import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmRecord;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Instant;
 import java.util.Collections;
@@ -27,7 +27,7 @@ import java.util.TreeMap;
  * @param now the time on its clock, which never goes back
  * @param vms the VMs by name, indexed with the reports of {@code nodes}
  * @param voters the nodes whose promises count
- * @param takeovers the evidence on each node that is being fenced
+ * @param fencingEvidence the evidence on each node that is being fenced
  * @param findings its other observations; {@link Findings#NONE} until {@code EvidenceCollector.seen} is called
  * @param unreadable the error for each record this version cannot read, by path such as {@code vms/vm1}. These records
  *     are left alone. The objects they describe are missing from the other maps, but are neither gone nor free
@@ -42,7 +42,7 @@ public record ClusterView(
         VmIndex vms,
         SortedMap<OperationId, Operation> operations,
         VoterSet voters,
-        SortedMap<NodeId, FencingEvidence> takeovers,
+        SortedMap<NodeId, FencingEvidence> fencingEvidence,
         Findings findings,
         SortedMap<String, String> unreadable)
         implements ClusterViewBuilder.With {
@@ -58,7 +58,7 @@ public record ClusterView(
         nodes = sorted(nodes);
 
         operations = sorted(operations);
-        takeovers = sorted(takeovers);
+        fencingEvidence = sorted(fencingEvidence);
         unreadable = sorted(unreadable);
     }
 
@@ -72,7 +72,7 @@ public record ClusterView(
             Map<VmId, VmRecord> vms,
             SortedMap<OperationId, Operation> operations,
             VoterSet voters,
-            SortedMap<NodeId, FencingEvidence> takeovers) {
+            SortedMap<NodeId, FencingEvidence> fencingEvidence) {
         this(
                 epoch,
                 since,
@@ -82,7 +82,7 @@ public record ClusterView(
                 VmIndex.of(vms).reportedBy(nodes),
                 operations,
                 voters,
-                takeovers,
+                fencingEvidence,
                 Findings.NONE,
                 new TreeMap<>());
     }

@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;

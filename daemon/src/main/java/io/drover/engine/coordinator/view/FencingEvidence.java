@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
+import io.drover.model.node.PowerState;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.BackOff;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.GiveUp;
-import io.drover.model.Priority;
-import io.drover.model.VmFailure;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.GiveUp;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;

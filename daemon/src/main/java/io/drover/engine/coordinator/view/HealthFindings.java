@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.Doubt;
 import io.drover.model.NodeId;
-import io.drover.model.ProbeStatus;
 import io.drover.model.VmId;
+import io.drover.model.node.ProbeStatus;
+import io.drover.model.problem.Doubt;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

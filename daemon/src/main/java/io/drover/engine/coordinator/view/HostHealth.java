@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFault;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFault;
+import io.drover.model.node.ProbeStatus;
 import io.drover.model.text.Words;
 import java.util.ArrayList;
 import java.util.Comparator;

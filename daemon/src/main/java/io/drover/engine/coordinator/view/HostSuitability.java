@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.Obstacle;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

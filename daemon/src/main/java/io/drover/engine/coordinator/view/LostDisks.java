@@ -1,15 +1,15 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DiskAccess;
-import io.drover.model.Doubt;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
-import io.drover.model.HostAbilities;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Shares;
-import io.drover.model.Vitals;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Doubt;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
 

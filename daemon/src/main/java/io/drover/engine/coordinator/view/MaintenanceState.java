@@ -1,14 +1,14 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.Maintenance;
-import io.drover.model.MaintenanceLead;
-import io.drover.model.MaintenanceOrder;
-import io.drover.model.MaintenanceWindow;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.model.maintenance.MaintenanceOrder;
+import io.drover.model.maintenance.MaintenanceWindow;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;

@@ -1,13 +1,13 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.engine.lease.ReleaseProof;
-import io.drover.model.DrainStatus;
-import io.drover.model.FencingState;
-import io.drover.model.HealthLevel;
-import io.drover.model.LeaseState;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeState;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -265,7 +265,7 @@ public final class NodeStates {
 
     /** Describes the progress toward proving that a node is fenced. */
     public static String fencingProgress(NodeView node, ClusterView view) {
-        FencingEvidence evidence = view.takeovers().get(node.id());
+        FencingEvidence evidence = view.fencingEvidence().get(node.id());
         if (evidence == null) {
             return "it has just begun";
         }

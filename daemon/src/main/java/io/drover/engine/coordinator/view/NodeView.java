@@ -1,13 +1,13 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.GuestReport;
-import io.drover.model.HostAbilities;
-import io.drover.model.LiveNode;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.RenewalSeen;
 import io.drover.model.VmId;
+import io.drover.model.node.LiveNode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.RenewalSeen;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -33,7 +33,7 @@ public record NodeView(NodeRecord record, Optional<LiveNode> live, Optional<Hear
      * @param guests the report's entry for each guest
      * @param renewals the renewals the sender has seen as a voter, by node
      * @param ailing the guests that are silent or stalled
-     * @param guestLoad see {@link io.drover.model.ResourceReport#guestLoad}
+     * @param guestLoad see {@link io.drover.model.report.ResourceReport#guestLoad}
      * @param gist the report without what drifts from one to the next; only good for comparing
      */
     public record Heard(

@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.GuestReport;
 import io.drover.model.PersistentMap;
 import io.drover.model.PersistentSet;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.WindowsCluster;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.report.NodeReport;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.WindowsCluster;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;

@@ -1,13 +1,13 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DesiredState;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
 import io.drover.model.text.NameOrder;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -66,7 +66,7 @@ public final class RemainingVms {
         VmSpec spec = vm.spec();
         Optional<String> obstacle = spec.traits()
                 .pin()
-                .map(Tie::text)
+                .map(MobilityLimit::text)
                 .or(() -> HostSuitability.noOtherHost(view, spec, host))
                 .or(() -> spec.isWatched() ? Optional.of("Drover only monitors it") : Optional.empty());
         if (obstacle.isPresent()) {

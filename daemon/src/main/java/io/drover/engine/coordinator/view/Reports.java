@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Optional;

@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.HealthLevel;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.RenewalNote;
-import io.drover.model.RenewalSeen;
 import io.drover.model.TimeOrder;
-import io.drover.model.VoterSet;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.RenewalSeen;
+import io.drover.model.node.VoterSet;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

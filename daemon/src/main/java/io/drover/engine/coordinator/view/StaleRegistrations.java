@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
  * receive such a VM, and starts it only if the registration has recovered, which no report tells. So no VM leaves its owner
  * for such a host, and no forecast counts on it. A VM that is down has nothing to lose, and tries it last. Pure.
  *
- * <p>A registration of an earlier definition bars its host outright: see {@link io.drover.model.HostAbilities#retired}.
+ * <p>A registration of an earlier definition bars its host outright: see {@link io.drover.model.report.HostAbilities#retired}.
  */
 public final class StaleRegistrations {
     private StaleRegistrations() {}

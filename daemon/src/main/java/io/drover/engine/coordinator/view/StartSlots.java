@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.report.GuestReport;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 

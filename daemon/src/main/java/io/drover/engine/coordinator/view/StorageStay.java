@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DesiredState;
-import io.drover.model.FencingState;
-import io.drover.model.HostAbilities;
-import io.drover.model.NodeRecord;
-import io.drover.model.Phase;
-import io.drover.model.ShareReach;
-import io.drover.model.VmRecord;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ShareReach;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.List;
 
 /**

@@ -1,10 +1,10 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.PowerState;
 import io.drover.model.TimeOrder;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.PowerState;
+import io.drover.model.settings.FailoverPolicy;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;

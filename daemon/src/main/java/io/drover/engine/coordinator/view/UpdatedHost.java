@@ -1,15 +1,15 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.DrainStatus;
-import io.drover.model.HostTurn;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
-import io.drover.model.NodeState;
-import io.drover.model.Operation;
-import io.drover.model.OperationStep;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.maintenance.HostTurn;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;

@@ -1,14 +1,14 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.engine.placement.Placement;
-import io.drover.model.DesiredState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.PersistentMap;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.util.AbstractMap;
 import java.util.Collection;
 import java.util.HashSet;

@@ -1,13 +1,13 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /**
@@ -18,7 +18,7 @@ import java.util.Optional;
  *   <li>Reachable hosts report what they run. The host running the VM becomes its owner once its lease covers the
  *       guest.
  *   <li>For an unreachable host, silence proves nothing. Nor does lease fencing, which does not cover
- *       {@link io.drover.model.UnmanagedGuests unmanaged guests}. The node's record lists those it was last known to
+ *       {@link io.drover.model.node.UnmanagedGuests unmanaged guests}. The node's record lists those it was last known to
  *       run.
  *   <li>A host that has rejoined may be running anything until it reports.
  *   <li>A host found without power, or confirmed dead, runs nothing.

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.hypervisor.qemu.host.HostProgram;
 import io.drover.hypervisor.qemu.qmp.Json;
-import io.drover.model.DiskSpec;
+import io.drover.model.vm.DiskSpec;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

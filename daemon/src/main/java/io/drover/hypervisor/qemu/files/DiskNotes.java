@@ -1,7 +1,7 @@
 package io.drover.hypervisor.qemu.files;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import io.drover.platform.files.SharedFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

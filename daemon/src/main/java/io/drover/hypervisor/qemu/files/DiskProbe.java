@@ -2,10 +2,10 @@ package io.drover.hypervisor.qemu.files;
 
 import com.sun.nio.file.ExtendedOpenOption;
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.DiskAccess;
-import io.drover.model.DiskSpec;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.report.DiskAccess;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

@@ -1,7 +1,7 @@
 package io.drover.hypervisor.qemu.files;
 
 import io.drover.model.Certainty;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** What the cluster says about a VM whose disk exists twice. The questions block, and are asked only before a deletion. */

@@ -2,8 +2,8 @@ package io.drover.hypervisor.qemu.files;
 
 import io.drover.hypervisor.HostFiles;
 import io.drover.hypervisor.qemu.qmp.QemuFailure;
-import io.drover.model.DiskSpec;
-import io.drover.model.HostPath;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.HostPath;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

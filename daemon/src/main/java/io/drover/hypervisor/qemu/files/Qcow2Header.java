@@ -1,6 +1,6 @@
 package io.drover.hypervisor.qemu.files;
 
-import io.drover.model.DiskSpec;
+import io.drover.model.vm.DiskSpec;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;

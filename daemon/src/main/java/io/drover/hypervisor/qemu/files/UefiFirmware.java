@@ -2,8 +2,8 @@ package io.drover.hypervisor.qemu.files;
 
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.qemu.qmp.QemuFailure;
-import io.drover.model.DiskSpec;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

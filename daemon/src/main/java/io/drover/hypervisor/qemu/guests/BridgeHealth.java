@@ -2,8 +2,8 @@ package io.drover.hypervisor.qemu.guests;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.drover.hypervisor.qemu.files.GuestFolder;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,7 +25,7 @@ public final class BridgeHealth {
     private final Set<String> hadLink = new HashSet<>();
 
     /** Checks the bridges, given the bridge of each tap that a guest uses. */
-    public synchronized List<HostFinding> look(Map<String, String> taps) {
+    public synchronized List<HostFinding> poll(Map<String, String> taps) {
         Set<String> needed = new TreeSet<>(failed);
         needed.addAll(taps.values());
         Map<String, JsonNode> links = needed.isEmpty() ? Map.of() : Bridges.links();

@@ -3,7 +3,7 @@ package io.drover.hypervisor.qemu.guests;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
-import io.drover.model.Vitals;
+import io.drover.model.vm.Vitals;
 import java.io.IOException;
 import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;

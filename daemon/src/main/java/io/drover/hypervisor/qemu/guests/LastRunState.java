@@ -2,7 +2,7 @@ package io.drover.hypervisor.qemu.guests;
 
 import io.drover.hypervisor.qemu.qmp.QmpEvent;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.util.Set;
 
 /** What QEMU's events and earlier responses say about a guest, for the time when QEMU does not respond. Thread-safe. */

@@ -1,8 +1,8 @@
 package io.drover.hypervisor.qemu.host;
 
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

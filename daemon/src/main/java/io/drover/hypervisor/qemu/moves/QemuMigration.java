@@ -4,11 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.config.OwnName;
 import io.drover.hypervisor.Counterpart;
-import io.drover.hypervisor.Foresight;
 import io.drover.hypervisor.HostFiles;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.LiveMigration;
+import io.drover.hypervisor.MigrationPrecheck;
 import io.drover.hypervisor.Objection;
 import io.drover.hypervisor.Reception;
 import io.drover.hypervisor.SendListener;
@@ -23,12 +23,12 @@ import io.drover.hypervisor.qemu.guests.QemuHost;
 import io.drover.hypervisor.qemu.qmp.QemuFailure;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.Severity;
-import io.drover.model.StoragePlan;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,7 +48,7 @@ public final class QemuMigration implements LiveMigration {
     private final QemuHost host;
     private final Function<VmId, QemuGuest> guests;
     private final Consumer<VmSpec> memoryCheck;
-    private final Foresight foresight;
+    private final MigrationPrecheck precheck;
     private final MigrationTls tls;
     private final QemuStorage storage;
 
@@ -57,14 +57,14 @@ public final class QemuMigration implements LiveMigration {
      *
      * @param address for incoming migrations
      * @param memoryCheck throws if a guest does not fit
-     * @param foresight the host's pre-move checks
+     * @param precheck the host's pre-move checks
      */
     public QemuMigration(
             String address,
             QemuHost host,
             Function<VmId, QemuGuest> guests,
             Consumer<VmSpec> memoryCheck,
-            Foresight foresight,
+            MigrationPrecheck precheck,
             MigrationTls tls,
             QemuStorage storage) {
         this.address = address.contains(":") ? "[" + address + "]" : address;
@@ -73,7 +73,7 @@ public final class QemuMigration implements LiveMigration {
         this.host = host;
         this.guests = guests;
         this.memoryCheck = memoryCheck;
-        this.foresight = foresight;
+        this.precheck = precheck;
         this.tls = tls;
         this.storage = storage;
     }
@@ -123,7 +123,7 @@ public final class QemuMigration implements LiveMigration {
     /** The port is unknown until QEMU is listening. */
     @Override
     public Reception examine(VmSpec vm, StoragePlan plan) {
-        Reception basic = foresight.examine(address + ":0", vm, StoragePlan.NONE);
+        Reception basic = precheck.examine(address + ":0", vm, StoragePlan.NONE);
         List<Objection> objections = new ArrayList<>(basic.objections());
         objections.addAll(objections(vm, plan, DiskTransfer.moving(vm, plan)));
         return new Reception(basic.endpoint(), host.abilities().accelerator().toString(), basic.networks(), objections);
@@ -132,7 +132,7 @@ public final class QemuMigration implements LiveMigration {
     @Override
     public List<Objection> check(
             VmSpec vm, Optional<Reception> target, StoragePlan plan, Counterpart counterpart, Duration within) {
-        List<Objection> objections = new ArrayList<>(foresight.check(vm, StoragePlan.NONE));
+        List<Objection> objections = new ArrayList<>(precheck.check(vm, StoragePlan.NONE));
         if (target.isEmpty()) {
             objections.addAll(QemuStorage.objections(vm, plan));
             return objections;

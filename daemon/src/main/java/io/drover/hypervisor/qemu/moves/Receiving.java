@@ -9,7 +9,7 @@ import io.drover.hypervisor.qemu.guests.QemuGuest;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.hypervisor.qemu.qmp.QmpEvent;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.Semaphore;

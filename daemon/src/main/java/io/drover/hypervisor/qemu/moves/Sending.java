@@ -9,8 +9,8 @@ import io.drover.hypervisor.qemu.guests.QemuGuest;
 import io.drover.hypervisor.qemu.qmp.QmpConnection;
 import io.drover.hypervisor.qemu.qmp.QmpEvent;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.GuestState;
-import io.drover.model.MoveProgress;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.vm.GuestState;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -233,7 +233,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
                     attach(next);
                     progressAsked = false;
                     // The migration may have ended between the query and attaching the listener.
-                    signal(this::lookAgain);
+                    signal(this::pollAgain);
                 } else {
                     over(() -> tellWhereItIs("the connection to its QEMU broke meanwhile"));
                 }
@@ -247,7 +247,7 @@ final class Sending implements LiveMigration.Outgoing, Runnable {
         }
     }
 
-    private void lookAgain() {
+    private void pollAgain() {
         if (guest.observe().filter(RunState::isMigrationActive).isEmpty()) {
             over(() -> tellWhereItIs("the connection to its QEMU broke meanwhile"));
         }

@@ -3,7 +3,7 @@ package io.drover.hypervisor.qemu.qmp;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.Objection;
-import io.drover.model.Severity;
+import io.drover.model.event.Severity;
 import java.io.IOException;
 import java.util.List;
 import java.util.regex.Pattern;

@@ -1,10 +1,10 @@
 package io.drover.hypervisor.qemu.qmp;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.Vitals;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import java.util.Map;
 import java.util.Set;
 

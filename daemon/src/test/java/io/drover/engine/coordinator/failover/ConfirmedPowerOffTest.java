@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecordBuilder;
-import io.drover.model.PowerState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecordBuilder;
+import io.drover.model.node.PowerState;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

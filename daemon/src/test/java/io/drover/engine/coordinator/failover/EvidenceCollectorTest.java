@@ -9,15 +9,15 @@ import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.lease.Drift;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
-import io.drover.model.Grounds;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.PowerCycle;
-import io.drover.model.PowerState;
-import io.drover.model.VoterSet;
+import io.drover.model.event.Grounds;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.PowerCycle;
+import io.drover.model.node.PowerState;
+import io.drover.model.node.VoterSet;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -34,7 +34,7 @@ class EvidenceCollectorTest {
     private static final VoterSet VOTERS = voters(3);
     private static final Duration PROMISED = Duration.ofSeconds(4);
 
-    private final EvidenceCollector takeovers = new EvidenceCollector(ONE, List.of(DEAD));
+    private final EvidenceCollector collector = new EvidenceCollector(ONE, List.of(DEAD));
 
     private static VoterSet voters(long version) {
         TreeSet<NodeId> members = new TreeSet<>(List.of(ONE, TWO, DEAD));
@@ -60,7 +60,7 @@ class EvidenceCollectorTest {
             }
             nodes.put(node, new NodeView(record, Optional.empty(), Optional.empty()));
         }
-        return takeovers.seen(new ClusterView(
+        return collector.seen(new ClusterView(
                 1,
                 ClusterModel.START.minusSeconds(60),
                 second(second),
@@ -77,27 +77,27 @@ class EvidenceCollectorTest {
     }
 
     private void answers(double sent, double received) {
-        takeovers.revoked(ONE, DEAD, 2, second(sent), second(received), PROMISED);
-        takeovers.revoked(TWO, DEAD, 2, second(sent), second(received), PROMISED);
+        collector.revoked(ONE, DEAD, 2, second(sent), second(received), PROMISED);
+        collector.revoked(TWO, DEAD, 2, second(sent), second(received), PROMISED);
     }
 
-    private static FencingEvidence takeover(ClusterView view) {
-        return view.takeovers().get(DEAD);
+    private static FencingEvidence evidence(ClusterView view) {
+        return view.fencingEvidence().get(DEAD);
     }
 
     @Test
     void theAnswersOfAMajorityBecomeAProofOnceTheirPromisesHaveEnded() {
-        assertThat(takeover(fencing(10)).promiseEnds()).isEmpty();
+        assertThat(evidence(fencing(10)).promiseEnds()).isEmpty();
         answers(10, 10.5);
         LeaseTerms lease = LeaseTerms.UNSTORED;
         Drift drift = new Drift(lease.driftPpm());
         Instant end = second(10.5).plus(drift.longest(PROMISED));
-        assertThat(takeover(fencing(11)).promiseEnds()).containsEntry(ONE, end).containsEntry(TWO, end);
+        assertThat(evidence(fencing(11)).promiseEnds()).containsEntry(ONE, end).containsEntry(TWO, end);
 
         Instant proof = end.plus(drift.longest(lease.killTime())).plus(lease.granularity());
         double just = Duration.between(ClusterModel.START, proof).toMillis() / 1000.0;
-        assertThat(Fencing.proof(takeover(fencing(just)), fencing(just))).isEmpty();
-        assertThat(Fencing.proof(takeover(fencing(just + 0.001)), fencing(just + 0.001)))
+        assertThat(Fencing.proof(evidence(fencing(just)), fencing(just))).isEmpty();
+        assertThat(Fencing.proof(evidence(fencing(just + 0.001)), fencing(just + 0.001)))
                 .hasValueSatisfying(text -> assertThat(text)
                         .contains("2 of 3 voters (hv1, hv2)", "refuse to renew its lease", "1.0 s to turn VMs off"));
     }
@@ -108,33 +108,33 @@ class EvidenceCollectorTest {
         answers(9.5, 9.9);
         fencing(10);
         answers(9.9, 10.5);
-        assertThat(takeover(fencing(11)).promiseEnds()).isEmpty();
+        assertThat(evidence(fencing(11)).promiseEnds()).isEmpty();
     }
 
     @Test
     void anAnswerAboutAnotherIncarnationCountsNothing() {
         fencing(10);
-        takeovers.revoked(ONE, DEAD, 1, second(10.1), second(10.2), PROMISED);
-        takeovers.revoked(TWO, DEAD, 3, second(10.1), second(10.2), PROMISED);
-        assertThat(takeover(fencing(11)).promiseEnds()).isEmpty();
+        collector.revoked(ONE, DEAD, 1, second(10.1), second(10.2), PROMISED);
+        collector.revoked(TWO, DEAD, 3, second(10.1), second(10.2), PROMISED);
+        assertThat(evidence(fencing(11)).promiseEnds()).isEmpty();
     }
 
     @Test
     void theFirstOfTwoAnswersBoundsThePromiseAsWellAsTheSecond() {
         fencing(10);
-        takeovers.revoked(ONE, DEAD, 2, second(10), second(10.1), Duration.ofSeconds(2));
-        takeovers.revoked(ONE, DEAD, 2, second(10), second(11), PROMISED);
-        assertThat(takeover(fencing(12)).promiseEnds().get(ONE)).isBefore(second(12.2));
+        collector.revoked(ONE, DEAD, 2, second(10), second(10.1), Duration.ofSeconds(2));
+        collector.revoked(ONE, DEAD, 2, second(10), second(11), PROMISED);
+        assertThat(evidence(fencing(12)).promiseEnds().get(ONE)).isBefore(second(12.2));
     }
 
     @Test
     void aRejoinRestartsTheProofAndAClearNodeIsNotTakenOver() {
         fencing(10);
         answers(10, 10.5);
-        assertThat(seen(11, FencingState.CLEAR, 3, VOTERS).takeovers()).isEmpty();
-        assertThat(takeover(seen(12, FencingState.FENCING, 3, VOTERS)).promiseEnds())
+        assertThat(seen(11, FencingState.CLEAR, 3, VOTERS).fencingEvidence()).isEmpty();
+        assertThat(evidence(seen(12, FencingState.FENCING, 3, VOTERS)).promiseEnds())
                 .isEmpty();
-        assertThat(takeover(seen(12, FencingState.FENCING, 3, VOTERS)).since()).isEqualTo(second(12));
+        assertThat(evidence(seen(12, FencingState.FENCING, 3, VOTERS)).since()).isEqualTo(second(12));
     }
 
     @Test
@@ -142,36 +142,36 @@ class EvidenceCollectorTest {
         fencing(10);
         answers(10, 10.5);
         ClusterView other = seen(11, FencingState.FENCING, 2, voters(4));
-        assertThat(takeover(other).promiseEnds()).isEmpty();
-        assertThat(takeover(other).since()).isEqualTo(second(11));
-        assertThat(takeover(other).votersVersion()).isEqualTo(4);
+        assertThat(evidence(other).promiseEnds()).isEmpty();
+        assertThat(evidence(other).since()).isEqualTo(second(11));
+        assertThat(evidence(other).votersVersion()).isEqualTo(4);
     }
 
     @Test
     void offCountsOnlyIfItWasAskedForAfterTheRecordSaidFencing() {
         seen(9, FencingState.CLEAR, 2, VOTERS);
-        takeovers.power(DEAD, second(9.5), second(9.6), PowerState.OFF);
+        collector.power(DEAD, second(9.5), second(9.6), PowerState.OFF);
         ClusterView view = fencing(10);
-        assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(9.9), second(10.5), PowerState.OFF);
+        assertThat(Fencing.proof(evidence(view), view)).isEmpty();
+        collector.power(DEAD, second(9.9), second(10.5), PowerState.OFF);
         view = fencing(11);
-        assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(11), second(11.5), PowerState.OFF);
+        assertThat(Fencing.proof(evidence(view), view)).isEmpty();
+        collector.power(DEAD, second(11), second(11.5), PowerState.OFF);
         view = fencing(12);
-        assertThat(Fencing.proof(takeover(view), view))
+        assertThat(Fencing.proof(evidence(view), view))
                 .hasValueSatisfying(text -> assertThat(text).contains("says that it has no power"));
     }
 
     @Test
     void aProofSaysNothingOfALaterIncarnationNorOfANodeThatIsClearAgain() {
         fencing(10);
-        takeovers.power(DEAD, second(11), second(11.5), PowerState.OFF);
+        collector.power(DEAD, second(11), second(11.5), PowerState.OFF);
         ClusterView proved = fencing(12);
         assertThat(fencingAfterARound(proved)).isEqualTo(FencingState.FENCED);
         for (ClusterView since :
                 List.of(seen(13, FencingState.FENCING, 3, VOTERS), seen(13, FencingState.CLEAR, 2, VOTERS))) {
             assertThat(fencingAfterARound(
-                            since.withTakeovers(proved.takeovers()).withFindings(proved.findings())))
+                            since.withFencingEvidence(proved.fencingEvidence()).withFindings(proved.findings())))
                     .isNotEqualTo(FencingState.FENCED);
         }
     }
@@ -188,7 +188,7 @@ class EvidenceCollectorTest {
     void powerOffDoesNotWaitOnceTheDeviceHasAnswered() {
         seen(0, FencingState.CLEAR, 2, VOTERS);
         fencing(60);
-        takeovers.power(DEAD, second(60), second(60.5), PowerState.ON);
+        collector.power(DEAD, second(60), second(60.5), PowerState.ON);
         assertThat(firstStageStored(fencing(61))).contains(PowerCycle.Stage.WAS_ON);
     }
 
@@ -210,20 +210,20 @@ class EvidenceCollectorTest {
     @Test
     void neitherAnAcknowledgedCommandNorASilentDeviceIsProof() {
         fencing(10);
-        takeovers.offSent(DEAD, second(10.1));
+        collector.offSent(DEAD, second(10.1));
         ClusterView view = fencing(11);
-        assertThat(takeover(view).power().orElseThrow().offSent()).isTrue();
-        assertThat(Fencing.proof(takeover(view), view)).isEmpty();
-        takeovers.power(DEAD, second(11), second(11.1), PowerState.UNKNOWN);
-        takeovers.power(DEAD, second(12), second(12.1), PowerState.ON);
+        assertThat(evidence(view).power().orElseThrow().offSent()).isTrue();
+        assertThat(Fencing.proof(evidence(view), view)).isEmpty();
+        collector.power(DEAD, second(11), second(11.1), PowerState.UNKNOWN);
+        collector.power(DEAD, second(12), second(12.1), PowerState.ON);
         view = fencing(13);
-        assertThat(Fencing.proof(takeover(view), view)).isEmpty();
+        assertThat(Fencing.proof(evidence(view), view)).isEmpty();
     }
 
     @Test
     void aHostThatWasOffAtTheCoordinatorsFirstQueryGetsNoPowerOff() {
         seen(1, FencingState.CLEAR, 2, VOTERS);
-        takeovers.power(DEAD, second(1), second(1.2), PowerState.OFF);
+        collector.power(DEAD, second(1), second(1.2), PowerState.OFF);
 
         assertThat(FencingDuties.of(fencing(10)))
                 .contains(new FencingDuty.AskPower(DEAD))
@@ -236,15 +236,15 @@ class EvidenceCollectorTest {
         fencing(2);
         assertThat(FencingDuties.of(fencing(4))).doesNotContain(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT));
         assertThat(FencingDuties.of(fencing(10))).contains(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT));
-        takeovers.offSent(DEAD, second(10.1));
+        collector.offSent(DEAD, second(10.1));
         assertThat(FencingDuties.of(fencing(11)))
                 .contains(new FencingDuty.AskPower(DEAD))
                 .doesNotContain(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT));
-        takeovers.power(DEAD, second(11), second(11.1), PowerState.ON);
+        collector.power(DEAD, second(11), second(11.1), PowerState.ON);
         assertThat(FencingDuties.of(fencing(12))).doesNotContain(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT));
-        takeovers.power(DEAD, second(26), second(26.1), PowerState.ON);
+        collector.power(DEAD, second(26), second(26.1), PowerState.ON);
         assertThat(FencingDuties.of(fencing(27))).contains(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT));
-        takeovers.power(DEAD, second(28), second(28.1), PowerState.OFF);
+        collector.power(DEAD, second(28), second(28.1), PowerState.OFF);
         assertThat(FencingDuties.of(fencing(29)))
                 .doesNotContain(new FencingDuty.SwitchOff(DEAD, Grounds.HOST_SILENT), new FencingDuty.AskPower(DEAD));
     }
@@ -265,18 +265,18 @@ class EvidenceCollectorTest {
         answers(10, 10.5);
         EvidenceCollector next = new EvidenceCollector(TWO, List.of());
         ClusterView view = next.seen(fencing(20));
-        assertThat(takeover(view).promiseEnds()).isEmpty();
-        assertThat(takeover(view).since()).isEqualTo(second(20));
+        assertThat(evidence(view).promiseEnds()).isEmpty();
+        assertThat(evidence(view).since()).isEqualTo(second(20));
     }
 
     @Test
     void aVoterIsAskedAgainAfterItRejoins() {
-        takeovers.announced(DEAD, VOTERS, 3);
-        takeovers.revoked(DEAD, ONE, 1, second(1), second(1), PROMISED);
+        collector.announced(DEAD, VOTERS, 3);
+        collector.revoked(DEAD, ONE, 1, second(1), second(1), PROMISED);
         assertThat(seen(2, FencingState.CLEAR, 2, VOTERS).findings().isRevoked(DEAD, ONE, 1))
                 .isFalse();
-        takeovers.announced(DEAD, VOTERS, 3);
-        takeovers.revoked(DEAD, ONE, 1, second(2), second(2), PROMISED);
+        collector.announced(DEAD, VOTERS, 3);
+        collector.revoked(DEAD, ONE, 1, second(2), second(2), PROMISED);
         assertThat(seen(7, FencingState.CLEAR, 2, VOTERS).findings().isRevoked(DEAD, ONE, 1))
                 .isTrue();
         Findings rejoined = seen(8, FencingState.CLEAR, 3, VOTERS).findings();
@@ -287,28 +287,28 @@ class EvidenceCollectorTest {
     /** Else the set of voters could change under a promise that lives, and the new one would know nothing of it. */
     @Test
     void aVoterCountsAsOneThatHasRevokedOnceItsLastPromiseHasEnded() {
-        takeovers.announced(ONE, VOTERS, 3);
+        collector.announced(ONE, VOTERS, 3);
         seen(1, FencingState.FENCING, 2, VOTERS);
-        takeovers.revoked(ONE, DEAD, 2, second(2), second(2), PROMISED);
+        collector.revoked(ONE, DEAD, 2, second(2), second(2), PROMISED);
         assertThat(fencing(5).findings().isRevoked(ONE, DEAD, 2)).isFalse();
         assertThat(fencing(7).findings().isRevoked(ONE, DEAD, 2)).isTrue();
     }
 
     @Test
     void aVoterThatHasLostItsDiskHasLostItsRevocationsWithIt() {
-        takeovers.announced(ONE, VOTERS, 3);
+        collector.announced(ONE, VOTERS, 3);
         fencing(1);
-        takeovers.revoked(ONE, DEAD, 2, second(1), second(1), PROMISED);
+        collector.revoked(ONE, DEAD, 2, second(1), second(1), PROMISED);
         assertThat(fencing(7).findings().isRevoked(ONE, DEAD, 2)).isTrue();
-        takeovers.announced(ONE, VOTERS, 0);
+        collector.announced(ONE, VOTERS, 0);
         assertThat(fencing(7).findings().isRevoked(ONE, DEAD, 2)).isFalse();
     }
 
     @Test
     void anOrderToSwitchOffIsRememberedFromWhenItIsSent() {
         NodeId node = new NodeId("hv9");
-        assertThat(takeovers.isOrderedOff(node)).isFalse();
-        takeovers.offSent(node, ClusterModel.START);
-        assertThat(takeovers.isOrderedOff(node)).isTrue();
+        assertThat(collector.isOrderedOff(node)).isFalse();
+        collector.offSent(node, ClusterModel.START);
+        assertThat(collector.isOrderedOff(node)).isTrue();
     }
 }

@@ -4,12 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
-import io.drover.model.MigrationResult;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import org.junit.jupiter.api.Test;
 
 /** Failover of a migrating VM whose source or target is fenced. */

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.failover;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
+import io.drover.model.node.FencingState;
 
 /** Node names and set-up shared by the failover tests. */
 public abstract class FailoverFixture {

@@ -12,21 +12,21 @@ import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.StartSlots;
-import io.drover.model.Cause;
-import io.drover.model.ClusterSettings;
-import io.drover.model.DesiredState;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FailoverPolicyBuilder;
-import io.drover.model.FencingState;
-import io.drover.model.GuestState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.NodeId;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
-import io.drover.model.ShutdownPolicy;
 import io.drover.model.UsualTerms;
-import io.drover.model.VmRecord;
-import io.drover.model.VmState;
+import io.drover.model.node.FencingState;
+import io.drover.model.problem.Cause;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.FailoverPolicyBuilder;
+import io.drover.model.settings.LeaseTerms;
+import io.drover.model.settings.ShutdownPolicy;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -301,7 +301,7 @@ class FailoverTest extends FailoverFixture {
                 view.vms(),
                 view.operations(),
                 view.voters(),
-                view.takeovers(),
+                view.fencingEvidence(),
                 view.findings(),
                 view.unreadable());
     }

@@ -5,12 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.coordinator.round.Proposal;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
-import io.drover.model.MigrationResult;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.Phase;
+import io.drover.model.node.FencingState;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.Phase;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

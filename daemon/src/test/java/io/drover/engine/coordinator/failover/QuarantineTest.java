@@ -7,8 +7,8 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
-import io.drover.model.OperationKind;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.OperationKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -3,9 +3,9 @@ package io.drover.engine.coordinator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.LeaseState;
 import io.drover.model.NodeId;
-import io.drover.model.VoterSet;
+import io.drover.model.node.LeaseState;
+import io.drover.model.node.VoterSet;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.stream.Stream;

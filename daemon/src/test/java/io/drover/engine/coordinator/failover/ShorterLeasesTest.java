@@ -3,11 +3,11 @@ package io.drover.engine.coordinator.failover;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailoverPolicy;
-import io.drover.model.FencingState;
-import io.drover.model.LeaseTerms;
 import io.drover.model.UsualTerms;
+import io.drover.model.node.FencingState;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.LeaseTerms;
 import java.time.Duration;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;

@@ -5,11 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmRecord;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 

@@ -32,25 +32,25 @@ class VoterAnswersTest {
 
     @Test
     void lateAnswerAboutAnEarlierIncarnationTakesNothingBack() {
-        EvidenceCollector takeovers = new EvidenceCollector(VOTER, List.of());
-        takeovers.seen(cluster.view());
+        EvidenceCollector collector = new EvidenceCollector(VOTER, List.of());
+        collector.seen(cluster.view());
         Instant now = cluster.now();
-        takeovers.revoked(VOTER, GONE, 2, now, now, Duration.ofSeconds(-9));
-        takeovers.revoked(VOTER, GONE, 1, now, now, Duration.ofSeconds(-9));
+        collector.revoked(VOTER, GONE, 2, now, now, Duration.ofSeconds(-9));
+        collector.revoked(VOTER, GONE, 1, now, now, Duration.ofSeconds(-9));
 
-        assertThat(takeovers.seen(cluster.view()).findings().isRevoked(VOTER, GONE, 2))
+        assertThat(collector.seen(cluster.view()).findings().isRevoked(VOTER, GONE, 2))
                 .isTrue();
     }
 
     @Test
     void earlierOfTwoAnswersSaysWhenTheLastPromiseHasEnded() {
-        EvidenceCollector takeovers = new EvidenceCollector(VOTER, List.of());
-        takeovers.seen(cluster.view());
+        EvidenceCollector collector = new EvidenceCollector(VOTER, List.of());
+        collector.seen(cluster.view());
         Instant now = cluster.now();
-        takeovers.revoked(VOTER, GONE, 1, now, now, Duration.ofSeconds(-9));
-        takeovers.revoked(VOTER, GONE, 1, now, now.plusSeconds(20), Duration.ofSeconds(-9));
+        collector.revoked(VOTER, GONE, 1, now, now, Duration.ofSeconds(-9));
+        collector.revoked(VOTER, GONE, 1, now, now.plusSeconds(20), Duration.ofSeconds(-9));
 
-        assertThat(takeovers.seen(cluster.view()).findings().isRevoked(VOTER, GONE, 1))
+        assertThat(collector.seen(cluster.view()).findings().isRevoked(VOTER, GONE, 1))
                 .isTrue();
     }
 }

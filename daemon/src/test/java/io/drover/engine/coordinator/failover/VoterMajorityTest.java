@@ -7,8 +7,8 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Findings;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
+import io.drover.model.node.FencingState;
 import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
@@ -47,7 +47,7 @@ class VoterMajorityTest {
                 view.vms(),
                 view.operations(),
                 view.voters(),
-                view.takeovers(),
+                view.fencingEvidence(),
                 view.findings(),
                 view.unreadable());
     }

@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
 import io.drover.model.UsualReport;
-import io.drover.model.VoterSet;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,7 +33,7 @@ class VotersKnownTest {
     private static final VoterSet THREE = voters(A, B, C);
     private static final long NEXT = THREE.version() + 1;
 
-    private final EvidenceCollector takeovers = new EvidenceCollector(A, List.of());
+    private final EvidenceCollector collector = new EvidenceCollector(A, List.of());
     private final TreeMap<NodeId, NodeView> nodes = new TreeMap<>();
 
     VotersKnownTest() {
@@ -65,7 +65,7 @@ class VotersKnownTest {
     }
 
     private ClusterView view(VoterSet voters) {
-        return takeovers.seen(new ClusterView(
+        return collector.seen(new ClusterView(
                 1,
                 ClusterModel.START.minusSeconds(60),
                 ClusterModel.START,
@@ -87,29 +87,29 @@ class VotersKnownTest {
     void aNewSetCountsOnceItIsOnTheDisksOfTheNewVoterAndEnoughOldOnes() {
         VoterSet four = THREE.with(D);
         assertThat(isKnown(four)).isFalse();
-        takeovers.announced(D, four, NEXT);
-        takeovers.announced(A, four, NEXT);
+        collector.announced(D, four, NEXT);
+        collector.announced(A, four, NEXT);
         assertThat(isKnown(four)).as("b and c are a majority by themselves").isFalse();
-        takeovers.announced(B, four, THREE.version());
+        collector.announced(B, four, THREE.version());
         assertThat(isKnown(four)).as("b has the old one").isFalse();
-        takeovers.announced(B, four, NEXT);
+        collector.announced(B, four, NEXT);
         assertThat(isKnown(four)).isTrue();
     }
 
     @Test
     void setDoesNotCountWhileOnlyTheAddedVoterDoesNotKnowIt() {
         reports(D, 0);
-        List.of(A, B, C).forEach(voter -> takeovers.announced(voter, THREE.with(D), NEXT));
+        List.of(A, B, C).forEach(voter -> collector.announced(voter, THREE.with(D), NEXT));
         assertThat(isKnown(THREE.with(D))).isFalse();
         reports(D, NEXT);
-        takeovers.announced(D, THREE.with(D), NEXT);
+        collector.announced(D, THREE.with(D), NEXT);
         assertThat(isKnown(THREE.with(D))).isTrue();
     }
 
     /** Nobody could be proved gone before it returns, and it may be the one that is to be. */
     @Test
     void aDeadNewVoterIsNotWaitedForIfItCannotHelpAFencedNode() {
-        List.of(A, B, C).forEach(voter -> takeovers.announced(voter, THREE.with(D), NEXT));
+        List.of(A, B, C).forEach(voter -> collector.announced(voter, THREE.with(D), NEXT));
         assertThat(isKnown(THREE.with(D))).isTrue();
 
         put(nodes.get(C).record().withFencing(FencingState.FENCED, "an operator says so"));
@@ -121,18 +121,18 @@ class VotersKnownTest {
     @Test
     void halfOfAnEvenSetIsEnoughSinceTheOtherHalfIsNoMajority() {
         VoterSet without = voters(A, B, C, D).without(D);
-        takeovers.announced(A, without, NEXT);
+        collector.announced(A, without, NEXT);
         assertThat(isKnown(without)).isFalse();
-        takeovers.announced(B, without, NEXT);
+        collector.announced(B, without, NEXT);
         assertThat(isKnown(without)).isTrue();
     }
 
     @Test
     void voterThatHasLostItsDiskPromisesNothingByTheOldSetEither() {
         VoterSet two = THREE.without(C);
-        takeovers.announced(A, two, NEXT);
+        collector.announced(A, two, NEXT);
         assertThat(isKnown(two)).isFalse();
-        takeovers.announced(C, two, 0);
+        collector.announced(C, two, 0);
         assertThat(isKnown(two)).isTrue();
     }
 
@@ -143,14 +143,14 @@ class VotersKnownTest {
         VoterSet again = two.with(C).nowKnown();
         VoterSet last = again.without(B);
         view(two);
-        takeovers.announced(C, two, 0);
+        collector.announced(C, two, 0);
         view(again);
         view(last);
-        takeovers.announced(A, last, last.version());
+        collector.announced(A, last, last.version());
         assertThat(isKnown(last)).as("b and c may have the set before").isFalse();
-        takeovers.announced(C, again, 0);
+        collector.announced(C, again, 0);
         assertThat(isKnown(last)).as("that answer is about an older set").isFalse();
-        takeovers.announced(B, last, last.version());
+        collector.announced(B, last, last.version());
         assertThat(isKnown(last)).isTrue();
     }
 
@@ -161,7 +161,7 @@ class VotersKnownTest {
         put(nodes.get(C).record().withFencing(FencingState.FENCED, "it has no power"));
         for (NodeId voter : List.of(A, B)) {
             reports(voter, four.version());
-            takeovers.announced(voter, four, four.version());
+            collector.announced(voter, four, four.version());
         }
         assertThat(next(four)).as("d is silent").contains(new TreeSet<>(List.of(A, B, C)));
 
@@ -169,7 +169,7 @@ class VotersKnownTest {
         assertThat(next(four)).as("d is being told").isEmpty();
 
         reports(D, four.version());
-        takeovers.announced(D, four, four.version());
+        collector.announced(D, four, four.version());
         assertThat(next(four)).as("c is down").contains(new TreeSet<>(List.of(A, B, D)));
     }
 
@@ -185,7 +185,7 @@ class VotersKnownTest {
         FencingDuty.Revoke all = new FencingDuty.Revoke(C, gone.incarnation(), new TreeSet<>(List.of(A, B)));
         assertThat(FencingDuties.of(view(THREE))).contains(all);
 
-        takeovers.revoked(A, C, gone.incarnation(), ClusterModel.START, ClusterModel.START, Duration.ofSeconds(-10));
+        collector.revoked(A, C, gone.incarnation(), ClusterModel.START, ClusterModel.START, Duration.ofSeconds(-10));
         assertThat(FencingDuties.of(view(THREE)))
                 .doesNotContain(all)
                 .contains(new FencingDuty.Revoke(C, gone.incarnation(), new TreeSet<>(List.of(B))));
@@ -229,14 +229,14 @@ class VotersKnownTest {
     private void confirm(VoterSet voters, NodeId... living) {
         for (NodeId voter : living) {
             reports(voter, voters.version());
-            takeovers.announced(voter, voters, voters.version());
+            collector.announced(voter, voters, voters.version());
         }
     }
 
     @Test
     void aLivingOldVoterThatLagsDoesNotHoldTheSetBack() {
         reports(C, THREE.version());
-        List.of(A, B, D).forEach(voter -> takeovers.announced(voter, THREE.with(D), NEXT));
+        List.of(A, B, D).forEach(voter -> collector.announced(voter, THREE.with(D), NEXT));
 
         assertThat(isKnown(THREE.with(D))).isTrue();
     }

@@ -7,9 +7,9 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.model.ErrorKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.problem.ErrorKind;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

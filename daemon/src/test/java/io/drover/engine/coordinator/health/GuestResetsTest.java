@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.GuestState;
-import io.drover.model.Vitals;
 import io.drover.model.VmId;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Vitals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

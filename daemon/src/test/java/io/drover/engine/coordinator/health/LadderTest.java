@@ -6,9 +6,9 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.ProbeStatus;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.ProbeStatus;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

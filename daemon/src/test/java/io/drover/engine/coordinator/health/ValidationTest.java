@@ -6,11 +6,11 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.ObstacleKind;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

@@ -6,15 +6,15 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.model.DrainStatus;
-import io.drover.model.ErrorKind;
-import io.drover.model.GuestState;
-import io.drover.model.NodeMode;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
-import io.drover.model.RequestError;
-import io.drover.model.StepState;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
+import io.drover.model.vm.GuestState;
 import org.junit.jupiter.api.Test;
 
 /** Cancelling what is under way. */

@@ -8,15 +8,15 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.RemainingVms;
-import io.drover.model.Care;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
-import io.drover.model.Reason;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.event.Reason;
+import io.drover.model.node.NodeState;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Test;
 class EvictionTest {
     private static final NodeId DEAD = new NodeId("hv3");
     private static final VmSpec UNPROTECTED =
-            Specs.of("app", 4).withCare(Care.MOVED).withUnleased(true);
+            Specs.of("app", 4).withCare(ProtectionLevel.MOVED).withUnleased(true);
 
     private final ClusterModel cluster = ClusterModel.of(3);
 
@@ -65,7 +65,10 @@ class EvictionTest {
 
     @Test
     void theRemovalNamesTheVmsThatAreOff() {
-        cluster.running(UNPROTECTED.withTraits(new VmTraits("HV3", 0, List.of(Tie.LOCAL_FILES), List.of(), 0)), "hv3")
+        cluster.running(
+                        UNPROTECTED.withTraits(
+                                new VmTraits("HV3", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(), 0)),
+                        "hv3")
                 .running("web", "hv3", 4);
         cluster.host("hv3").guest("template", GuestState.OFF, 0);
         cluster.end(cluster.begin(Requests.stop("app")));

@@ -6,10 +6,10 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.QuorumView;
-import io.drover.model.ErrorKind;
-import io.drover.model.FencingState;
 import io.drover.model.NodeId;
-import io.drover.model.RequestError;
+import io.drover.model.node.FencingState;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

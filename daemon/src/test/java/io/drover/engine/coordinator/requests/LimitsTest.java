@@ -4,11 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
-import io.drover.model.AffinityRule;
-import io.drover.model.DesiredState;
 import io.drover.model.Limits;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;

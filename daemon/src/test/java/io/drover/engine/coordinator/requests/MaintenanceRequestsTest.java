@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
-import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
+import io.drover.model.maintenance.Maintenance;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;

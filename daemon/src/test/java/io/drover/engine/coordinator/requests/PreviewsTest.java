@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
-import io.drover.model.AffinityRule;
-import io.drover.model.FeatureLevel;
 import io.drover.model.VmId;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FeatureLevel;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

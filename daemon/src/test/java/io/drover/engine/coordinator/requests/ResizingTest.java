@@ -7,11 +7,11 @@ import io.drover.engine.agent.Duty;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
-import io.drover.model.ClusterSettings;
-import io.drover.model.GuestState;
-import io.drover.model.GuestStatus;
-import io.drover.model.HostAbilities;
-import io.drover.model.VmRecord;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 

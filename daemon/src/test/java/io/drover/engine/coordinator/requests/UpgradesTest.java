@@ -3,9 +3,9 @@ package io.drover.engine.coordinator.requests;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FeatureLevel;
-import io.drover.model.FencingState;
+import io.drover.model.node.FencingState;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -7,10 +7,10 @@ import io.drover.engine.coordinator.MoveScript;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Verdict;
-import io.drover.model.HealthLevel;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
 import org.junit.jupiter.api.Test;
 
 /** Drains, evacuations and requested migrations obey affinity rules. */
@@ -64,7 +64,7 @@ class AffinityInMigrationsTest extends AffinityRulesFixture {
         assertThat(ended.message())
                 .contains("vm1 (waiting for its group: it belongs with vm2, which cannot move live)");
         assertThat(nodesOf(cluster, "vm1", "vm2")).containsExactly("hv1");
-        cluster.ask(Requests.resume("hv1", io.drover.model.FailbackMode.NONE));
+        cluster.ask(Requests.resume("hv1", io.drover.model.settings.FailbackMode.NONE));
         assertThat(cluster.end(cluster.begin(Requests.forcedDrain("hv1"))).state())
                 .isEqualTo(OperationState.COMPLETED);
         assertThat(nodesOf(cluster, "vm1", "vm2")).containsExactly("hv2");

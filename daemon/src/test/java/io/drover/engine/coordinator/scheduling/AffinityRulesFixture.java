@@ -3,11 +3,11 @@ package io.drover.engine.coordinator.scheduling;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.AffinityRule;
 import io.drover.model.NodeId;
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Rack;
 import io.drover.model.VmId;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.settings.Rack;
 import java.util.List;
 import java.util.stream.Stream;
 

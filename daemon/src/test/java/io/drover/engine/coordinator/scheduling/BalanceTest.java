@@ -9,11 +9,11 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.model.AffinityRule;
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.operation.OperationState;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FailbackMode;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-import io.drover.model.DiskSpec;
-import io.drover.model.GuestState;
-import io.drover.model.HostAbilities;
-import io.drover.model.Need;
-import io.drover.model.ShareReach;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ShareReach;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -74,7 +74,7 @@ class NeedsTest {
         cluster.host("hv3").offers(lacking);
         cluster.running(vm, "hv1").ticks(2);
 
-        assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred())
+        assertThat(SpareCapacity.worstLosses(cluster.view()).get(0).barred())
                 .as(why)
                 .extracting(VmSpec::id)
                 .containsExactly(vm.id());

@@ -9,30 +9,30 @@ import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.AffinityRule;
-import io.drover.model.Care;
-import io.drover.model.DrainStatus;
-import io.drover.model.FailureImpact;
-import io.drover.model.GuestState;
-import io.drover.model.HostAbilities;
-import io.drover.model.LocalFolder;
-import io.drover.model.MoveKind;
-import io.drover.model.Need;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Obstacle;
-import io.drover.model.ObstacleKind;
-import io.drover.model.Priority;
-import io.drover.model.StoragePlan;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeMode;
+import io.drover.model.problem.FailureImpact;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.LocalFolder;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.StoragePlan;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -111,7 +111,7 @@ class OneAnswerTest extends AffinityRulesFixture {
         forAll(
                 (cluster, node) -> {
                     FailureImpact loss =
-                            SpareRoom.failovers(new Round(cluster.view())).lossOf(List.of(node));
+                            SpareCapacity.failovers(new Round(cluster.view())).lossOf(List.of(node));
                     List<VmId> named = Stream.concat(loss.homeless().stream(), loss.barred().stream())
                             .map(VmSpec::id)
                             .toList();
@@ -247,9 +247,11 @@ class OneAnswerTest extends AffinityRulesFixture {
             case 0 -> Specs.fixed(vm.withTraits(traits.withNeeds(List.of(AMD))));
             case 1 -> Specs.onlyOn(vm, host, other);
             case 2 -> Specs.networks(vm, "dmz");
-            case 3 -> vm.withCare(Care.MOVED);
+            case 3 -> vm.withCare(ProtectionLevel.MOVED);
             case 4 -> vm.withTraits(traits.withNeeds(List.of(AMD)));
-            case 5 -> vm.withTraits(traits.withTies(List.of(Tie.LOCAL_FILES)).withLocalBytes(10L << 30));
+            case 5 ->
+                vm.withTraits(traits.withMobilityLimits(List.of(MobilityLimit.LOCAL_FILES))
+                        .withLocalBytes(10L << 30));
             case 6 -> vm.withPriority(Priority.NO_AUTO_START);
             case 7 -> vm.withPriority(Priority.HIGH);
             case 8 -> vm.withPriority(Priority.LOW);

@@ -7,16 +7,16 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.Validation;
-import io.drover.model.GuestState;
-import io.drover.model.HostAbilities;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
-import io.drover.model.ObstacleKind;
-import io.drover.model.OperationState;
-import io.drover.model.VmSpec;
+import io.drover.model.operation.OperationState;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -58,7 +58,7 @@ class ReturnedHostTest {
                                 .orElseThrow()))
                 .extracting(Obstacle::kind)
                 .containsOnly(ObstacleKind.STALE_REGISTRATION);
-        assertThat(SpareRoom.worstLosses(cluster.view()).get(0).barred()).containsExactly(ON_TWO_HOSTS);
+        assertThat(SpareCapacity.worstLosses(cluster.view()).get(0).barred()).containsExactly(ON_TWO_HOSTS);
     }
 
     @Test

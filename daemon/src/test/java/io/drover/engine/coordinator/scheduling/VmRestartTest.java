@@ -6,11 +6,11 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.model.GuestState;
 import io.drover.model.OperationId;
-import io.drover.model.OperationState;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
+import io.drover.model.operation.OperationState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import org.junit.jupiter.api.Test;
 
 class VmRestartTest {

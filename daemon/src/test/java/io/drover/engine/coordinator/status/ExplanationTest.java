@@ -10,14 +10,14 @@ import io.drover.engine.coordinator.requests.Verdict;
 import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailbackMode;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeReport;
-import io.drover.model.NodeReportBuilder;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.NodeReportBuilder;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MoveKind;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.HealthLevel;
@@ -155,7 +155,7 @@ class ExplanationTest extends AffinityRulesFixture {
         ClusterModel cluster = ClusterModel.of(3).off(Specs.onlyOn(Specs.of("vm1", 4), "hv1"));
         NodeView node = cluster.view().nodes().get(new NodeId("hv1"));
         NodeReport report = NodeReportBuilder.builder(node.report().orElseThrow())
-                .lease(node.report().orElseThrow().lease().withState(io.drover.model.LeaseState.NONE))
+                .lease(node.report().orElseThrow().lease().withState(io.drover.model.node.LeaseState.NONE))
                 .build();
 
         Optional<String> remedy = Remedies.toOpen(

@@ -9,26 +9,26 @@ import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.scheduling.AffinityRulesFixture;
-import io.drover.model.Cause;
-import io.drover.model.DesiredState;
-import io.drover.model.Fault;
-import io.drover.model.FaultKind;
-import io.drover.model.FaultRemedy;
-import io.drover.model.FeatureLevel;
-import io.drover.model.HealthLevel;
-import io.drover.model.Immovable;
-import io.drover.model.Maintenance;
 import io.drover.model.NodeId;
-import io.drover.model.OlderSentences;
-import io.drover.model.Operation;
-import io.drover.model.PlacementPolicy;
-import io.drover.model.Rack;
-import io.drover.model.Racks;
-import io.drover.model.VmFailure;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmState;
-import io.drover.model.VoterPath;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.VoterPath;
+import io.drover.model.operation.Operation;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.PlacementPolicy;
+import io.drover.model.settings.Rack;
+import io.drover.model.settings.Racks;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -53,7 +53,7 @@ class FaultKindsTest extends AffinityRulesFixture {
         // Commands and agents up to 0.3.0 know a problem only by its sentence.
         assertThat(problems)
                 .allSatisfy(fault ->
-                        assertThat(OlderSentences.fault(fault.text()).key()).isEqualTo(fault.key()));
+                        assertThat(LegacyMessages.fault(fault.text()).key()).isEqualTo(fault.key()));
         return problems.stream().map(Fault::key).toList();
     }
 
@@ -268,7 +268,7 @@ class FaultKindsTest extends AffinityRulesFixture {
             42                                                     | other/
             """)
     void sentencesOfOlderCoordinators(String sentence, String key) {
-        assertThat(OlderSentences.fault(sentence).key()).isEqualTo(key);
+        assertThat(LegacyMessages.fault(sentence).key()).isEqualTo(key);
     }
 
     @Test

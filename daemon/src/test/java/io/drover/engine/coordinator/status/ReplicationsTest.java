@@ -6,18 +6,18 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.Care;
-import io.drover.model.Fault;
-import io.drover.model.HostAbilities;
-import io.drover.model.Need;
 import io.drover.model.NodeId;
-import io.drover.model.Replication;
-import io.drover.model.ReplicationHealth;
-import io.drover.model.ReplicationRole;
-import io.drover.model.ReplicationState;
-import io.drover.model.Tie;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.problem.Fault;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationHealth;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -45,8 +45,8 @@ class ReplicationsTest {
     private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));
     private static final VmSpec VM = Specs.of("db", 4)
             .knownAs("guid", "D:\\db.vmcx")
-            .withCare(Care.WATCHED)
-            .withTraits(new VmTraits("hv1", 0, List.of(Tie.LOCAL_FILES), List.of(KEY), 0));
+            .withCare(ProtectionLevel.WATCHED)
+            .withTraits(new VmTraits("hv1", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(KEY), 0));
 
     private final ClusterModel cluster =
             ClusterModel.of(3).host("hv3", 2).running(VM, "hv1").ticks(2);

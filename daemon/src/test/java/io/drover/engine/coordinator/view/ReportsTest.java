@@ -4,8 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.model.NodeId;
-import io.drover.model.OutsideAct;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.VmRecord;
 import org.junit.jupiter.api.Test;
 
 /** A host's report can be newer than a VM's record. */

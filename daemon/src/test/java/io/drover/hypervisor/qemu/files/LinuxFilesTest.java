@@ -2,7 +2,7 @@ package io.drover.hypervisor.qemu.files;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.HostPath;
+import io.drover.model.vm.HostPath;
 import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;

@@ -3,12 +3,12 @@ package io.drover.hypervisor.qemu.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import io.drover.model.DiskSpec;
-import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

@@ -2,7 +2,7 @@ package io.drover.hypervisor.qemu.files;
 
 import io.drover.hypervisor.DiskFile;
 import io.drover.model.Certainty;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** A cluster that gives fixed answers. */

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.hypervisor.qemu.qmp.Json;
 import io.drover.hypervisor.qemu.qmp.QmpEvent;
 import io.drover.hypervisor.qemu.qmp.RunState;
-import io.drover.model.GuestState;
+import io.drover.model.vm.GuestState;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 

@@ -3,8 +3,8 @@ package io.drover.hypervisor.qemu.host;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.hypervisor.HypervisorException;
-import io.drover.model.HealthLevel;
-import io.drover.model.HostFinding;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostFinding;
 import io.drover.model.text.Words;
 import java.io.IOException;
 import java.nio.file.Files;

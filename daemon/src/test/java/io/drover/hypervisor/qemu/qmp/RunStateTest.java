@@ -2,9 +2,9 @@ package io.drover.hypervisor.qemu.qmp;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.drover.model.GuestState;
 import io.drover.model.VmId;
-import io.drover.model.VmSpec;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 

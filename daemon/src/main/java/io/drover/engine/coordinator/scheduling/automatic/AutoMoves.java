@@ -7,21 +7,21 @@ import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.model.BackOff;
-import io.drover.model.EventKind;
-import io.drover.model.MigrationResult;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationState;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.StepState;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Collection;
@@ -147,7 +147,7 @@ public final class AutoMoves {
     /** Returns whether a VM is running, reported, and not part of an operation. */
     static boolean isUndisturbed(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
-                && vm.desired() == io.drover.model.DesiredState.RUNNING
+                && vm.desired() == io.drover.model.vm.DesiredState.RUNNING
                 && vm.stopRequest().isEmpty()
                 && !vm.failed()
                 && vm.outsideAct().isEmpty()

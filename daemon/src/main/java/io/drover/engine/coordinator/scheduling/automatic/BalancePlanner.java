@@ -4,23 +4,23 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Balancer;
-import io.drover.model.BalanceMode;
-import io.drover.model.EventKind;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.BalanceMode;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -88,7 +88,7 @@ public final class BalancePlanner {
                 round.hosts(),
                 round.affinity(),
                 movable,
-                moves -> HotSpots.allows(round.view(), moves) && SpareRoom.allows(round, moves));
+                moves -> HotSpots.allows(round.view(), moves) && SpareCapacity.allows(round, moves));
         HotSpots.relieve(round.view(), balancer, movable);
         return balancer;
     }

@@ -4,24 +4,24 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.Care;
-import io.drover.model.CopyReport;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.FeatureLevel;
-import io.drover.model.GuestState;
 import io.drover.model.NodeId;
-import io.drover.model.OtherCopy;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.ReplicationRole;
-import io.drover.model.SavedState;
-import io.drover.model.Severity;
-import io.drover.model.Tie;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
-import io.drover.model.VmTraits;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.report.CopyReport;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.SavedState;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,11 +157,12 @@ public final class CopyRecords {
                 .withDisks(List.of())
                 .withUnleased(true)
                 .withLeaseSuspended(false)
-                .withTraits(
-                        VmTraits.UNKNOWN.withHost(host.abilities().computer()).withTies(List.of(Tie.LOCAL_FILES)));
+                .withTraits(VmTraits.UNKNOWN
+                        .withHost(host.abilities().computer())
+                        .withMobilityLimits(List.of(MobilityLimit.LOCAL_FILES)));
         // No lease covers a replica, so it must not fail over.
         return report.role().isReplica()
-                ? spec.withCare(spec.care().atMost(Care.MOVED)).withCareProvisional(false)
+                ? spec.withCare(spec.care().atMost(ProtectionLevel.MOVED)).withCareProvisional(false)
                 : spec;
     }
 }

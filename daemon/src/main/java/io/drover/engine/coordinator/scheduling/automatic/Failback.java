@@ -2,23 +2,23 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
+import io.drover.engine.placement.PlacementGroup;
 import io.drover.engine.placement.PlanChecker;
-import io.drover.model.EventKind;
-import io.drover.model.HealthLevel;
 import io.drover.model.NodeId;
-import io.drover.model.NodeState;
-import io.drover.model.OperationKind;
-import io.drover.model.Phase;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -46,7 +46,7 @@ public final class Failback {
         Set<VmId> seen = new HashSet<>();
         for (VmRecord vm : round.vms().misplaced()) {
             if (vm.phase() instanceof Phase.Placed placed
-                    && FailbackWishes.wants(round, vm, placed.owner())
+                    && FailbackPolicy.wants(round, vm, placed.owner())
                     && !seen.contains(vm.id())) {
                 seen.addAll(round.affinity().group(vm.id()));
                 consider(round, vm, placed.owner());
@@ -55,11 +55,11 @@ public final class Failback {
     }
 
     private static void consider(Round round, VmRecord vm, NodeId owner) {
-        List<VmRecord> members = FailbackWishes.members(round, vm.id());
-        Party party = FailbackWishes.party(members);
-        int rank = Placement.preferenceRank(party, owner);
+        List<VmRecord> members = FailbackPolicy.members(round, vm.id());
+        PlacementGroup placementGroup = FailbackPolicy.group(members);
+        int rank = Placement.preferenceRank(placementGroup, owner);
         Set<NodeId> preferred = round.view().nodes().values().stream()
-                .filter(node -> Placement.preferenceRank(party, node.id()) < rank && isInviting(round, node))
+                .filter(node -> Placement.preferenceRank(placementGroup, node.id()) < rank && isInviting(round, node))
                 .map(NodeView::id)
                 .collect(Collectors.toSet());
         boolean ready = !preferred.isEmpty()
@@ -74,7 +74,7 @@ public final class Failback {
         }
         Set<NodeId> barred = new HashSet<>();
         members.forEach(member -> barred.addAll(AutoMoves.barred(round, member)));
-        Placement.better(party, owner, round.hosts(), round.affinity()).stream()
+        Placement.better(placementGroup, owner, round.hosts(), round.affinity()).stream()
                 .map(Host::id)
                 .filter(preferred::contains)
                 // If one member is refused again, the group is split and has to be put together once more.
@@ -83,7 +83,7 @@ public final class Failback {
                 .map(target -> MovePlanner.inOrder(members).stream()
                         .map(member -> new PlanChecker.Move(member.spec(), owner, target))
                         .toList())
-                .filter(moves -> SpareRoom.allows(round, moves))
+                .filter(moves -> SpareCapacity.allows(round, moves))
                 .findFirst()
                 .ifPresent(moves ->
                         AutoMoves.begin(round, moves, EventKind.FAILBACK_BEGUN, "it prefers that node to " + owner));
@@ -93,7 +93,7 @@ public final class Failback {
     private static boolean hasWaitingPartner(Round round, VmId vm) {
         return round.affinity().group(vm).stream()
                 .flatMap(name -> round.vm(name).stream())
-                .anyMatch(other -> StartWishes.waitsForHost(round, other));
+                .anyMatch(other -> StartPolicy.waitsForHost(round, other));
     }
 
     /** Returns whether a node is healthy, accepts VMs, and was not just evacuated. */

@@ -2,14 +2,14 @@ package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.OutsideAct;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /**

@@ -5,7 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
-import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.Reports;
@@ -13,17 +13,17 @@ import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.Planner;
 import io.drover.engine.placement.Solution;
-import io.drover.model.DesiredState;
-import io.drover.model.GuestReport;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.StepState;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -180,7 +180,7 @@ public final class JointPlan {
 
     private static Set<VmId> placed(Solution plan) {
         return plan.placed().stream()
-                .flatMap(placed -> placed.demand().party().movers().stream())
+                .flatMap(placed -> placed.demand().group().movers().stream())
                 .map(VmSpec::id)
                 .collect(Collectors.toSet());
     }
@@ -193,7 +193,7 @@ public final class JointPlan {
         return StartOrder.dependencies(round.view(), vm).stream()
                 .filter(name -> !placed.contains(name))
                 .flatMap(name -> round.vm(name).stream())
-                .noneMatch(other -> StartWishes.waitsForHost(round, other)
+                .noneMatch(other -> StartPolicy.waitsForHost(round, other)
                         && round.memoryKept(other.id()).isEmpty());
     }
 
@@ -209,11 +209,11 @@ public final class JointPlan {
     }
 
     private static void reserve(Round round, Solution.Placed placed) {
-        placed.demand().party().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
+        placed.demand().group().movers().forEach(vm -> round.reserve(vm.id(), placed.target()));
     }
 
     private static boolean isHeldBack(Round round, Demand demand) {
-        return demand.party().movers().stream()
+        return demand.group().movers().stream()
                 .map(vm -> round.vm(vm.id()).orElseThrow())
                 .allMatch(vm -> vm.phase() instanceof Phase.Stopped
                         && StartOrder.awaited(round, vm.spec()).isPresent());
@@ -264,7 +264,7 @@ public final class JointPlan {
             OperationStep step =
                     Objects.requireNonNull(waiting.get(demand.first().id()));
             demands.add(new Demand(
-                    demand.party(),
+                    demand.group(),
                     Destinations.refusedBy(round, operation, step),
                     operation.target().map(Set::of).orElse(demand.only())));
         }

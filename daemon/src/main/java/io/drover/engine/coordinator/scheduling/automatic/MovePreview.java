@@ -13,21 +13,21 @@ import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.engine.placement.Host;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Solution;
-import io.drover.model.ByteCount;
-import io.drover.model.Immovable;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeReport;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Purpose;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.report.NodeReport;
+import io.drover.model.text.ByteCount;
 import io.drover.model.text.Summaries;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -131,7 +131,7 @@ public final class MovePreview {
         }
         plan.placed()
                 .forEach(placed ->
-                        placed.demand().party().movers().forEach(vm -> reserved.put(vm.id(), placed.target())));
+                        placed.demand().group().movers().forEach(vm -> reserved.put(vm.id(), placed.target())));
     }
 
     private void add(OperationStep step) {

@@ -4,19 +4,19 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.DrainStatus;
-import io.drover.model.EventKind;
-import io.drover.model.FailbackMode;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeRecord;
-import io.drover.model.NodeState;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Purpose;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.settings.FailbackMode;
 import java.util.List;
 import java.util.Optional;
 
@@ -56,7 +56,7 @@ public final class RebootFailback {
         NodeRecord plain = node.withMode(NodeMode.ACTIVE, DrainStatus.NOT_INITIATED, Optional.empty(), "", "");
         List<OperationStep> steps = MovePlanner.returning(round, node.id(), FailbackMode.IMMEDIATE).stream()
                 .filter(step -> round.vm(step.vm())
-                        .filter(vm -> FailbackWishes.effective(round.view(), vm) != FailbackMode.NONE)
+                        .filter(vm -> FailbackPolicy.effective(round.view(), vm) != FailbackMode.NONE)
                         .isPresent())
                 .toList();
         if (steps.isEmpty()) {

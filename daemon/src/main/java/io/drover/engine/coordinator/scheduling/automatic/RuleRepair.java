@@ -4,27 +4,27 @@ import io.drover.engine.coordinator.round.OperationHistory;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.CheckedPlan;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
-import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
+import io.drover.engine.placement.PlacementGroup;
 import io.drover.engine.placement.PlanChecker;
 import io.drover.engine.placement.Repair;
-import io.drover.model.AffinityRule;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
-import io.drover.model.Racks;
-import io.drover.model.RuleScope;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.operation.Operation;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.Racks;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -63,7 +63,7 @@ public final class RuleRepair {
                         .flatMap(vm -> waysOut(round, vm))
                         .distinct()
                         .sorted(Comparator.comparingLong(
-                                demand -> demand.party().memory()))
+                                demand -> demand.group().memory()))
                         .toList());
             }
         }
@@ -96,8 +96,8 @@ public final class RuleRepair {
     private static Optional<Demand> demand(Round round, List<VmRecord> movers, Set<NodeId> barred, Set<NodeId> only) {
         return !movers.isEmpty()
                         && movers.stream().allMatch(mover -> waits(round, mover) || AutoMoves.isSteady(round, mover))
-                ? Optional.of(
-                        new Demand(new Party(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
+                ? Optional.of(new Demand(
+                        new PlacementGroup(movers.stream().map(VmRecord::spec).toList(), Set.of()), barred, only))
                 : Optional.empty();
     }
 
@@ -175,7 +175,7 @@ public final class RuleRepair {
     }
 
     private static boolean waits(Round round, VmRecord vm) {
-        return StartWishes.waitsForHost(round, vm)
+        return StartPolicy.waitsForHost(round, vm)
                 && ShutdownRules.awaited(round, vm).isEmpty();
     }
 
@@ -195,7 +195,7 @@ public final class RuleRepair {
     private static boolean repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Step> steps = steps(round, hosts, component);
         if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
-            Repair.Step step = SpareRoom.sparing(
+            Repair.Step step = SpareCapacity.sparing(
                     round,
                     steps.get(0),
                     Repair.Step::moves,
@@ -249,7 +249,7 @@ public final class RuleRepair {
             }
         }
         List<PlanChecker.Move> undone = fewest.moves().stream()
-                .filter(move -> FailbackWishes.wouldUndo(round, move))
+                .filter(move -> FailbackPolicy.wouldUndo(round, move))
                 .toList();
         if (undone.isEmpty()) {
             return fewest;

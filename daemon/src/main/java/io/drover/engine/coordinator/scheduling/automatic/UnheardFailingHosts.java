@@ -1,20 +1,20 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.SpareRoom;
+import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.FencingState;
-import io.drover.model.HealthLevel;
-import io.drover.model.HealthPolicy;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.FencingState;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.settings.HealthPolicy;
 import io.drover.model.text.Words;
+import io.drover.model.vm.DesiredState;
 import java.time.Duration;
 import java.time.Instant;
 
@@ -58,6 +58,6 @@ public final class UnheardFailingHosts {
     private static boolean canAllLeave(Round round, NodeId node) {
         return round.vms().placedOn(node).stream()
                         .anyMatch(vm -> vm.spec().failsOver() && vm.desired() == DesiredState.RUNNING)
-                && SpareRoom.failovers(round).placesAllOf(node);
+                && SpareCapacity.failovers(round).placesAllOf(node);
     }
 }

@@ -1,12 +1,12 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.model.MigrationFigures;
-import io.drover.model.MigrationResult;
-import io.drover.model.Operation;
-import io.drover.model.OperationStep;
-import io.drover.model.StepState;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.MigrationFigures;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.MigrationResult;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.Optional;
 

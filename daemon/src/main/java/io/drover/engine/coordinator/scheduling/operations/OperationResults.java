@@ -1,11 +1,11 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationState;
-import io.drover.model.OperationStep;
-import io.drover.model.StepState;
 import io.drover.model.VmId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.ArrayList;

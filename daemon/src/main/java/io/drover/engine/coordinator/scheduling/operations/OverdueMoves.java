@@ -2,10 +2,10 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.scheduling.targets.Links;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.StepState;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

@@ -1,16 +1,16 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.targets.StartWishes;
+import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.DesiredState;
-import io.drover.model.Operation;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.StepState;
-import io.drover.model.VmRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -68,7 +68,7 @@ final class PowerSteps {
                     Optional.empty());
         }
         boolean awaitsItsHost = vm.phase() instanceof Phase.Stopped
-                && StartWishes.restartHost(round, vm).isPresent();
+                && StartPolicy.restartHost(round, vm).isPresent();
         return isStopping || awaitsItsHost ? step.saying(next.message(), next.remedy()) : next;
     }
 

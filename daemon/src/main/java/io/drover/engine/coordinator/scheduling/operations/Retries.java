@@ -1,15 +1,15 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.model.ClusterSettings;
-import io.drover.model.Immovable;
-import io.drover.model.MoveKind;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Purpose;
-import io.drover.model.StepState;
 import io.drover.model.TimeOrder;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.MoveKind;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;

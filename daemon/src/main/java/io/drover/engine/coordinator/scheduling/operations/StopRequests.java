@@ -4,15 +4,15 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Operation;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.StopRequest;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StopRequest;
+import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
 /**

@@ -2,17 +2,17 @@ package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.Reports;
-import io.drover.model.EventKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
-import io.drover.model.StepState;
-import io.drover.model.StorageMove;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.StorageMove;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.Optional;
 

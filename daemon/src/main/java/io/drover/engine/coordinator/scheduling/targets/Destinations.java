@@ -10,22 +10,22 @@ import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
-import io.drover.model.DesiredState;
-import io.drover.model.MoveKind;
+import io.drover.engine.placement.PlacementGroup;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.NodeState;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.NodeMode;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -127,7 +127,7 @@ public final class Destinations {
     private static Choice start(
             Round round, List<Host> hosts, VmRecord vm, Set<NodeId> barred, Optional<NodeId> wanted) {
         if (!round.affinity().isGrouped(vm.id())) {
-            return Placement.choose(Party.of(vm.spec()), hosts, round.affinity(), barred, wanted);
+            return Placement.choose(PlacementGroup.of(vm.spec()), hosts, round.affinity(), barred, wanted);
         }
         Map<NodeId, VmId> anchors = new HashMap<>();
         Set<VmId> companions = new HashSet<>();
@@ -140,19 +140,19 @@ public final class Destinations {
             place.ifPresent(node -> anchors.put(node, member.id()));
             if (place.isPresent()) {
                 companions.add(member.id());
-            } else if (StartWishes.startsByItself(round, member)) {
+            } else if (StartPolicy.startsByItself(round, member)) {
                 absent.add(member.spec());
             }
         }
         if (!anchors.isEmpty()) {
             List<Host> beside = besides(round, hosts, vm, anchors);
             return Placement.choose(
-                    new Party(List.of(vm.spec()), companions), beside, round.affinity(), barred, wanted);
+                    new PlacementGroup(List.of(vm.spec()), companions), beside, round.affinity(), barred, wanted);
         }
-        Choice all = Placement.choose(new Party(absent, Set.of()), hosts, round.affinity(), barred, wanted);
+        Choice all = Placement.choose(new PlacementGroup(absent, Set.of()), hosts, round.affinity(), barred, wanted);
         return all instanceof Choice.Chosen
                 ? all
-                : Placement.choose(Party.of(vm.spec()), hosts, round.affinity(), barred, wanted);
+                : Placement.choose(PlacementGroup.of(vm.spec()), hosts, round.affinity(), barred, wanted);
     }
 
     /** Closes all hosts except those where the VM's group already runs. */
@@ -237,10 +237,10 @@ public final class Destinations {
             Round round, List<Host> hosts, VmRecord vm, NodeId source, Set<NodeId> barred, Optional<NodeId> wanted) {
         List<Host> others =
                 hosts.stream().filter(host -> !host.id().equals(source)).toList();
-        Function<Party, Choice> choose =
-                party -> Placement.choose(party, others, hosts, round.affinity(), barred, wanted);
+        Function<PlacementGroup, Choice> choose =
+                placementGroup -> Placement.choose(placementGroup, others, hosts, round.affinity(), barred, wanted);
         if (!round.affinity().isGrouped(vm.id())) {
-            return choose.apply(Party.of(vm.spec()));
+            return choose.apply(PlacementGroup.of(vm.spec()));
         }
         List<VmSpec> movers = new ArrayList<>(List.of(vm.spec()));
         List<VmSpec> gone = new ArrayList<>();
@@ -262,14 +262,14 @@ public final class Destinations {
             gone.forEach(member -> companions.add(member.id()));
             List<Host> beside =
                     others.stream().filter(host -> anchors.contains(host.id())).toList();
-            Choice choice =
-                    Placement.choose(new Party(movers, companions), beside, hosts, round.affinity(), barred, wanted);
+            Choice choice = Placement.choose(
+                    new PlacementGroup(movers, companions), beside, hosts, round.affinity(), barred, wanted);
             if (choice instanceof Choice.Chosen) {
                 return choice;
             }
         }
         movers.addAll(gone);
-        return choose.apply(new Party(movers, Set.of()));
+        return choose.apply(new PlacementGroup(movers, Set.of()));
     }
 
     /** Returns why a VM cannot leave its node without splitting its group, or empty if it can. */
@@ -304,10 +304,10 @@ public final class Destinations {
     /** Bars the hosts that a VM without an owner tries only last. See {@link StaleRegistrations}. */
     public static Demand avoidingStale(Round round, Demand demand) {
         Set<NodeId> barred = new HashSet<>(demand.barred());
-        demand.party().movers().stream()
+        demand.group().movers().stream()
                 .flatMap(vm -> round.vm(vm.id()).stream())
                 .filter(vm -> !StaleRegistrations.isOwned(vm))
                 .forEach(vm -> barred.addAll(StaleRegistrations.nodes(round.view(), vm)));
-        return new Demand(demand.party(), barred, demand.only());
+        return new Demand(demand.group(), barred, demand.only());
     }
 }

@@ -2,12 +2,12 @@ package io.drover.engine.coordinator.scheduling.targets;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FailureHistory;
-import io.drover.model.DesiredState;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Priority;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** Says whether a VM fails over, whatever the other hosts have. All of it rests on {@link VmSpec#failsOver}. Pure. */

@@ -6,26 +6,26 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.Host;
-import io.drover.engine.placement.Party;
 import io.drover.engine.placement.Placement;
-import io.drover.model.ClusterSettings;
-import io.drover.model.FailbackMode;
-import io.drover.model.HealthLevel;
+import io.drover.engine.placement.PlacementGroup;
 import io.drover.model.Limits;
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Obstacle;
-import io.drover.model.Obstacles;
-import io.drover.model.Operation;
-import io.drover.model.OperationKind;
-import io.drover.model.OperationStep;
-import io.drover.model.Phase;
-import io.drover.model.Purpose;
-import io.drover.model.StepState;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -160,7 +160,7 @@ public final class MovePlanner {
         }
         Target target = ready.get();
         // Bandwidth is worth more than an even spread, but less than anything that was asked for.
-        if (links.isKnown() && !Placement.hasWishes(vm.spec(), round.affinity())) {
+        if (links.isKnown() && !Placement.hasPreferences(vm.spec(), round.affinity())) {
             Function<Host, Optional<Obstacle>> objections =
                     Placement.objections(moving(vm.spec(), step), hosts, round.affinity());
             HealthLevel health = hosts.stream()
@@ -237,8 +237,9 @@ public final class MovePlanner {
         }
         return groups.values().stream()
                 .sorted(Comparator.comparing(
-                        group -> new Party(group.stream().map(VmRecord::spec).toList(), Set.of()),
-                        Party.MOST_IMPORTANT_FIRST))
+                        group -> new PlacementGroup(
+                                group.stream().map(VmRecord::spec).toList(), Set.of()),
+                        PlacementGroup.MOST_IMPORTANT_FIRST))
                 .flatMap(List::stream)
                 .toList();
     }

@@ -1,9 +1,9 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.MoveKind;
 import io.drover.model.NodeId;
-import io.drover.model.Obstacle;
 import io.drover.model.VmId;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.vm.MoveKind;
 import java.util.List;
 
 /**

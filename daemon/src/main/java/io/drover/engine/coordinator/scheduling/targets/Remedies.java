@@ -5,11 +5,11 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
-import io.drover.model.NodeMode;
-import io.drover.model.Obstacle;
-import io.drover.model.ObstacleKind;
-import io.drover.model.Obstacles;
-import io.drover.model.VmSpec;
+import io.drover.model.node.NodeMode;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.VmSpec;
 import java.util.Optional;
 
 /** What an operator can do when no node takes a VM. The texts go into records, so they are short and hold no figures. */

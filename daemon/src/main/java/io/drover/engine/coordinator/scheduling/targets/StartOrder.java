@@ -7,18 +7,18 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
-import io.drover.model.DesiredState;
-import io.drover.model.FencingState;
-import io.drover.model.GuestReport;
-import io.drover.model.GuestState;
-import io.drover.model.GuestWait;
-import io.drover.model.NodeReport;
-import io.drover.model.Phase;
-import io.drover.model.ReadySign;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
-import io.drover.model.VmSpec;
+import io.drover.model.node.FencingState;
+import io.drover.model.report.GuestReport;
+import io.drover.model.report.GuestWait;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ReadySign;
 import io.drover.model.text.DurationText;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
@@ -70,7 +70,7 @@ public final class StartOrder {
 
     private static Optional<String> unready(Round round, VmRecord vm) {
         boolean isComing = vm.phase() instanceof Phase.Stopped
-                ? StartWishes.startsByItself(round, vm)
+                ? StartPolicy.startsByItself(round, vm)
                 : (vm.phase() instanceof Phase.Assigned || isAbsent(round.view(), vm)) && !waitsForItsHost(round, vm);
         if (isComing && !vm.isBlockedByCopy()) {
             return Optional.of(" does not run yet");

@@ -12,22 +12,22 @@ import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
-import io.drover.model.Cause;
-import io.drover.model.DesiredState;
-import io.drover.model.EventKind;
-import io.drover.model.FailoverPolicy;
 import io.drover.model.NodeId;
-import io.drover.model.NodeRecord;
-import io.drover.model.Operation;
 import io.drover.model.OperationId;
-import io.drover.model.OperationKind;
-import io.drover.model.OutsideAct;
-import io.drover.model.Phase;
-import io.drover.model.Priority;
-import io.drover.model.Reason;
-import io.drover.model.Severity;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.problem.Cause;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.HashSet;
 import java.util.List;
@@ -142,7 +142,7 @@ public final class Starts {
         if (vm.isBlockedByCopy()) {
             return new Answer.Waits(Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm));
         }
-        Optional<String> withheld = StartWishes.withheld(vm);
+        Optional<String> withheld = StartPolicy.withheld(vm);
         if (withheld.isPresent()) {
             return new Answer.Waits(
                     vm.has(OutsideAct.Kind.TAKEN_AWAY) ? Cause.OUTSIDE_ACT : Cause.MANUAL_START, withheld.get());
@@ -156,7 +156,7 @@ public final class Starts {
                     Cause.WHEREABOUTS_UNKNOWN,
                     "waiting for " + awaited.get() + " to report whether its copy is running");
         }
-        boolean asked = StartWishes.isAskedFor(round, vm.id());
+        boolean asked = StartPolicy.isAskedFor(round, vm.id());
         if (!asked && !round.isArmed()) {
             return new Answer.Waits(
                     Cause.DISARMED,
@@ -177,8 +177,8 @@ public final class Starts {
     public static boolean isDue(Round round, VmRecord vm) {
         return vm.phase() instanceof Phase.Stopped
                 && vm.spec().isProtected()
-                && StartWishes.startsByItself(round, vm)
-                && (round.isArmed() || StartWishes.isAskedFor(round, vm.id()))
+                && StartPolicy.startsByItself(round, vm)
+                && (round.isArmed() || StartPolicy.isAskedFor(round, vm.id()))
                 && round.memoryKept(vm.id()).isEmpty();
     }
 
@@ -202,12 +202,12 @@ public final class Starts {
     }
 
     private static Answer place(Round round, VmRecord vm) {
-        Optional<NodeId> restartHost = StartWishes.restartHost(round, vm);
+        Optional<NodeId> restartHost = StartPolicy.restartHost(round, vm);
         if (restartHost.isPresent()) {
             // It has just run there, even if the host is too full to be chosen for a new VM.
             return new Answer.Place(new Choice.Chosen(restartHost.get(), "it is restarted there"));
         }
-        Optional<NodeId> home = StartWishes.onlyHost(round, vm);
+        Optional<NodeId> home = StartPolicy.onlyHost(round, vm);
         if (home.isPresent()) {
             Choice choice = Destinations.toStart(round, vm, Set.of(), home);
             return choice instanceof Choice.Nowhere nowhere
@@ -228,7 +228,7 @@ public final class Starts {
                         .filter(operation -> operation.kind() == OperationKind.START)
                         .isPresent();
         return isRequested && answer instanceof Answer.Place first
-                ? new Answer.Place(SpareRoom.sparing(round, vm, first.choice()))
+                ? new Answer.Place(SpareCapacity.sparing(round, vm, first.choice()))
                 : answer;
     }
 

@@ -1,8 +1,8 @@
 package io.drover.engine.coordinator.scheduling.targets;
 
-import io.drover.model.Priority;
 import io.drover.model.VmId;
-import io.drover.model.VmRecord;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;

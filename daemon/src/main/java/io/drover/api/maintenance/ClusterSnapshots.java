@@ -1,0 +1,174 @@
+package io.drover.api.maintenance;
+
+import io.drover.engine.maintenance.ClusterSnapshot;
+import io.drover.model.Labelled;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeState;
+import io.drover.model.operation.Operation;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.EnumMapping;
+import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.MaintenanceCodec;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.HealthLevel;
+import io.drover.proto.v1.LeaseState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.NodeUpdateStatus;
+import io.drover.proto.v1.OperationKind;
+import io.drover.proto.v1.OperationRecord;
+import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.OperationStep;
+import io.drover.proto.v1.Purpose;
+import io.drover.proto.v1.QuorumStatus;
+import io.drover.proto.v1.VmStatus;
+import io.drover.proto.v1.VoterStatus;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Reads what a maintenance run needs from the status of any release. Pure. */
+public final class ClusterSnapshots {
+    private static final EnumMapping<NodeState, io.drover.proto.v1.NodeState> STATES =
+            new EnumMapping<>(NodeState.class, io.drover.proto.v1.NodeState.class);
+
+    private static final EnumMapping<DrainStatus, io.drover.proto.v1.DrainStatus> DRAINS =
+            new EnumMapping<>(DrainStatus.class, io.drover.proto.v1.DrainStatus.class);
+
+    private ClusterSnapshots() {}
+
+    public static ClusterSnapshot.Seen of(GetStatusResponse status) {
+        Set<String> withoutRoom = movesWithoutRoom(status);
+        var failover = status.getSettings().getFailover();
+        boolean isArmedAgain = failover.hasArmedAgainAt()
+                && !Times.fromProto(failover.getArmedAgainAt()).isAfter(Times.fromProto(status.getAt()));
+        return new ClusterSnapshot.Seen(
+                !status.getCoordinator().isEmpty(),
+                !failover.getDisarmed() || isArmedAgain,
+                running(status).anyMatch(operation -> operation.getPurpose() == Purpose.PURPOSE_CLUSTER_STOP),
+                MaintenanceCodec.fromProto(status.getSettings().getMaintenance()),
+                quorum(status.getQuorum()),
+                status.getNodesList().stream().map(node -> node(node, status)).toList(),
+                status.getVmsList().stream().map(vm -> vm(vm, withoutRoom)).toList(),
+                FaultMessages.problems(status)
+                        .filter(problem -> problem.kind() == FaultKind.STORAGE_LOST)
+                        .flatMap(problem -> problem.nodes().stream())
+                        .collect(Collectors.toSet()));
+    }
+
+    private static Stream<OperationRecord> running(GetStatusResponse status) {
+        return status.getOperationsList().stream()
+                .filter(operation -> operation.getState() == OperationState.OPERATION_STATE_RUNNING);
+    }
+
+    private static ClusterSnapshot.Quorum quorum(QuorumStatus quorum) {
+        Set<NodeId> alive = quorum.getVotersList().stream()
+                .filter(VoterStatus::getAlive)
+                .map(voter -> new NodeId(voter.getNode()))
+                .collect(Collectors.toSet());
+        return new ClusterSnapshot.Quorum(quorum.getVotersCount(), alive, quorum.getSpare(), quorum.getText());
+    }
+
+    private static ClusterSnapshot.Node node(NodeStatus node, GetStatusResponse status) {
+        // A state that this release does not know counts neither as in service nor as missing.
+        NodeState state = STATES.find(node.getState()).orElse(NodeState.JOINING);
+        boolean isFit = node.getLease() == LeaseState.LEASE_STATE_HELD
+                && node.getClosedForCount() == 0
+                && node.getHealthValue() < HealthLevel.HEALTH_LEVEL_CRITICAL_VALUE;
+        // A lasting fault counts in the host's health, until an administrator clears it.
+        boolean hasCriticalProbe = node.getProbesList().stream()
+                .anyMatch(probe ->
+                        !probe.getLasting() && probe.getLevelValue() >= HealthLevel.HEALTH_LEVEL_CRITICAL_VALUE);
+        Optional<OperationId> failback = running(status)
+                .filter(operation -> operation.getKind() == OperationKind.OPERATION_KIND_RESUME
+                        && operation.getNode().equals(node.getName())
+                        && !operation.getCancelRequested())
+                .map(operation -> new OperationId(operation.getId()))
+                .findFirst();
+        return new ClusterSnapshot.Node(
+                new NodeId(node.getName()),
+                node.getWitness(),
+                state,
+                node.getIncarnation(),
+                isFit,
+                hasCriticalProbe,
+                node.getMessage(),
+                state == NodeState.UP ? Optional.empty() : pause(node, status),
+                node.hasRollingUpdate() ? Optional.of(update(node.getRollingUpdate())) : Optional.empty(),
+                failback,
+                node.getOtherVmsList());
+    }
+
+    /** A host that shuts down has no drain, or one in the cluster's own name, and returns to service by itself. */
+    private static Optional<ClusterSnapshot.Pause> pause(NodeStatus node, GetStatusResponse status) {
+        Optional<OperationRecord> drain = status.getOperationsList().stream()
+                .filter(operation -> operation.getId().equals(node.getDrainOperation()))
+                .findFirst();
+        boolean isShutdown = !node.getRollingUpdate().getOwnsPause()
+                && node.getActor().equals(Operation.SELF)
+                && drain.filter(known -> known.getPurpose() != Purpose.PURPOSE_HOST_SHUTDOWN)
+                        .isEmpty();
+        return given(node.getDrainOperation())
+                .filter(id -> !isShutdown)
+                .map(id -> new ClusterSnapshot.Pause(
+                        new OperationId(id),
+                        DRAINS.find(node.getDrainStatus()).orElse(DrainStatus.NOT_INITIATED),
+                        drain.map(known -> DrainPolicyCodec.IMMOVABLE
+                                .find(known.getImmovable())
+                                .orElse(Immovable.FAIL)),
+                        drain.map(OperationRecord::getMessage).orElse("see: drover op show " + id),
+                        node.getActor(),
+                        node.getReason()));
+    }
+
+    private static ClusterSnapshot.Update update(NodeUpdateStatus update) {
+        return new ClusterSnapshot.Update(
+                update.getOwnsPause(),
+                update.getBlockingVmsList(),
+                update.hasRebooted() ? Optional.of(update.getRebooted()) : Optional.empty());
+    }
+
+    /** Returns the VMs that run, and wait for room to move to. */
+    private static Set<String> movesWithoutRoom(GetStatusResponse status) {
+        return status.getOperationsList().stream()
+                .flatMap(operation -> operation.getStepsList().stream().filter(step -> lacksRoom(operation, step)))
+                .map(OperationStep::getVm)
+                .collect(Collectors.toSet());
+    }
+
+    /** Making room is part of an update's own drain. */
+    private static boolean lacksRoom(OperationRecord operation, OperationStep step) {
+        String kind = step.getObstacle().getKind();
+        return kind.equals(ObstacleKind.NO_HOST.label())
+                || (kind.equals(ObstacleKind.ROOM_COMING.label())
+                        && operation.getPurpose() != Purpose.PURPOSE_ROLLING_UPDATE);
+    }
+
+    private static ClusterSnapshot.Vm vm(VmStatus vm, Set<String> withoutRoom) {
+        Cause cause = vm.getCause().isEmpty()
+                ? LegacyMessages.cause(vm.getMessage())
+                : Labelled.find(Cause.class, vm.getCause()).orElse(Cause.NONE);
+        boolean hasOneOwner = vm.getSpec().getPossibleOwnersList().equals(List.of(vm.getNode()));
+        boolean isPinned = hasOneOwner || !vm.getSpec().getLiveMigratable();
+        return new ClusterSnapshot.Vm(
+                vm.getName(),
+                vm.getCare() == Care.CARE_WATCHED ? given(vm.getNode()).map(NodeId::new) : Optional.empty(),
+                !isPinned && vm.getObstacle().isEmpty(),
+                isPinned,
+                withoutRoom.contains(vm.getName()) && !hasOneOwner ? Cause.NO_CAPACITY : cause);
+    }
+
+    private static Optional<String> given(String name) {
+        return name.isEmpty() ? Optional.empty() : Optional.of(name);
+    }
+}

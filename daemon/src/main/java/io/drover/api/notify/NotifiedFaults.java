@@ -1,0 +1,127 @@
+package io.drover.api.notify;
+
+import io.drover.api.notify.FaultTracker.News;
+import io.drover.coordination.NoticeBoard;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.LegacyMessages;
+import io.drover.platform.files.PrivateFiles;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * What one target has been told, and which agents tell it. Both are on the notice board. For outages of the board, a
+ * file keeps the agents and what has been told meanwhile. Blocks; for one thread.
+ *
+ * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless they would find the
+ * fault's kind and subject in that text, both follow after tabs. The file has a line with the agents, then the same.
+ */
+public final class NotifiedFaults {
+    private static final Logger LOG = LoggerFactory.getLogger(NotifiedFaults.class);
+
+    private final NoticeBoard board;
+    private final Path file;
+    private final Map<String, Fault> unsharedBegun = new TreeMap<>();
+    private final Set<String> unsharedOver = new HashSet<>();
+    private String shared = "";
+    private String saved = "";
+    private List<String> agents = List.of();
+
+    /** Reads the file. Without a usable one, a message may be sent twice. */
+    public NotifiedFaults(NoticeBoard board, Path file) {
+        this.board = board;
+        this.file = file;
+        try {
+            saved = Files.readString(file);
+            saved.lines()
+                    .findFirst()
+                    .filter(line -> !line.isEmpty())
+                    .ifPresent(line -> agents = List.of(line.split(" ", -1)));
+            saved.lines().skip(1).map(NotifiedFaults::fault).forEach(fault -> unsharedBegun.put(fault.key(), fault));
+        } catch (IOException e) {
+            LOG.debug("{} is not read", file, e);
+        }
+    }
+
+    /** Enrols the agent and exchanges what has been told. Returns false if the board does not answer. */
+    boolean refresh(String agent) {
+        try {
+            agents = board.enrol(agent);
+            shared = board.update(before -> lines(withUnshared(before)));
+            unsharedBegun.clear();
+            unsharedOver.clear();
+            return true;
+        } catch (IOException e) {
+            LOG.debug("the notice board does not answer", e);
+            return false;
+        } finally {
+            save();
+        }
+    }
+
+    /** Returns the agents that were last seen on the board, sorted; none if it has never answered. */
+    List<String> agents() {
+        return agents;
+    }
+
+    /** Returns the faults that the target takes to be present, by key. */
+    Map<String, Fault> faults() {
+        return withUnshared(shared);
+    }
+
+    /** Notes a delivery. The next {@link #refresh} stores it. */
+    void add(News news) {
+        for (Fault fault : news.begun()) {
+            unsharedBegun.put(fault.key(), fault);
+            unsharedOver.remove(fault.key());
+        }
+        for (Fault fault : news.over()) {
+            unsharedBegun.remove(fault.key());
+            unsharedOver.add(fault.key());
+        }
+    }
+
+    private Map<String, Fault> withUnshared(String text) {
+        Map<String, Fault> faults = new TreeMap<>();
+        text.lines().map(NotifiedFaults::fault).forEach(fault -> faults.put(fault.key(), fault));
+        faults.keySet().removeAll(unsharedOver);
+        faults.putAll(unsharedBegun);
+        return faults;
+    }
+
+    private static String lines(Map<String, Fault> faults) {
+        return faults.values().stream().map(fault -> line(fault) + "\n").collect(Collectors.joining());
+    }
+
+    private static String line(Fault fault) {
+        boolean isRecognized = LegacyMessages.fault(fault.line()).key().equals(fault.key());
+        return isRecognized
+                ? fault.line()
+                : String.join("\t", fault.line(), fault.kind().label(), fault.subject());
+    }
+
+    private static Fault fault(String line) {
+        String[] parts = line.split("\t", -1);
+        return parts.length < 3 ? LegacyMessages.fault(line) : Fault.labelled(parts[1], parts[2], parts[0]);
+    }
+
+    private void save() {
+        String text = String.join(" ", agents) + "\n" + lines(unsharedBegun);
+        if (!text.equals(saved)) {
+            saved = text;
+            try {
+                PrivateFiles.write(file, text);
+            } catch (IOException e) {
+                LOG.warn("{} is not written, so a notification may be sent twice: {}", file, e.toString());
+            }
+        }
+    }
+}

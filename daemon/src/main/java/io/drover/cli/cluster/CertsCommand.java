@@ -1,0 +1,222 @@
+package io.drover.cli.cluster;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.AgentList;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.platform.files.PrivateFiles;
+import io.drover.proto.v1.CertificateStatus;
+import io.drover.proto.v1.IssueCertificateRequest;
+import io.drover.proto.v1.IssueCertificateResponse;
+import io.drover.proto.v1.ListCertificatesRequest;
+import io.drover.proto.v1.RenewCertificateRequest;
+import io.drover.proto.v1.RenewCertificateResponse;
+import io.drover.proto.v1.RevokeCertificateRequest;
+import io.drover.proto.v1.RevokeCertificateResponse;
+import io.drover.tls.CertificateAuthority;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover certs}. */
+@Command(
+        name = "certs",
+        description = "Issues, lists and revokes the certificates of a closed cluster.",
+        subcommands = {
+            CertsCommand.ListAll.class,
+            CertsCommand.Issue.class,
+            CertsCommand.Revoke.class,
+            CertsCommand.Renew.class,
+            CertsCommand.Init.class
+        })
+public final class CertsCommand {
+    /** {@code drover certs list}. */
+    @Command(name = "list", description = "Lists the certificates that the cluster has issued or revoked.")
+    static final class ListAll extends BaseCommand.Client {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            List<CertificateStatus> all = client.read(stub ->
+                            ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
+                    .getCertificatesList();
+            Table table = new Table()
+                    .column("NAME")
+                    .column("ROLE")
+                    .column("SERIAL")
+                    .column("EXPIRES")
+                    .column("REVOKED");
+            all.forEach(each -> table.row(
+                    each.getName(),
+                    each.getRole(),
+                    each.getSerial(),
+                    Quantities.date(each.getExpires(), program().surroundings().zone()),
+                    each.getRevoked() ? "yes" : "no"));
+            program()
+                    .printer()
+                    .print(
+                            () -> ProtoJson.array(all),
+                            () -> table.lines(program().colours()));
+            return ExitCode.DONE;
+        }
+    }
+
+    /** {@code drover certs issue}. */
+    @Command(name = "issue", description = "Writes the credentials of a person or a program to a new file.")
+    static final class Issue extends WriteCommand {
+        @Parameters(paramLabel = "NAME", description = "The holder, as the events will name them.")
+        private String name = "";
+
+        @Option(
+                names = "--role",
+                required = true,
+                paramLabel = "ROLE",
+                description = "viewer, operator or administrator.")
+        private String role = "";
+
+        @Option(
+                names = "--for",
+                paramLabel = "DURATION",
+                converter = Durations.class,
+                description = "How long they are valid. Default: 365d.")
+        private Duration lifetime = CertificateAuthority.LIFETIME;
+
+        @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: NAME.pem.")
+        private @Nullable Path out;
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            Path file = newFile(out == null ? Path.of(name.replaceAll("[^\\w.@-]", "_") + ".pem") : out);
+            return carryOutAtOnce(
+                    client,
+                    "issue credentials for " + name + " as " + role,
+                    (stub, context) -> {
+                        IssueCertificateResponse issued = ClusterClient.access(stub)
+                                .issueCertificate(IssueCertificateRequest.newBuilder()
+                                        .setContext(context)
+                                        .setName(name)
+                                        .setRole(role)
+                                        .setLifetime(Quantities.toProto(lifetime))
+                                        .build());
+                        if (!context.getDryRun()) {
+                            writeSecret(file, issued.getCredentials());
+                        }
+                        return issued.getCertificate();
+                    },
+                    issued -> List.of(
+                            "wrote " + file + " with certificate " + issued.getSerial(),
+                            "keep it secret, and name it in " + AgentList.CREDENTIALS_VARIABLE));
+        }
+    }
+
+    /** {@code drover certs revoke}. */
+    @Command(name = "revoke", description = "Revokes certificates for good. All agents refuse them within seconds.")
+    static final class Revoke extends WriteCommand {
+        @Parameters(
+                paramLabel = "CERTIFICATE",
+                description = "A serial number, or a name for all of that holder's certificates.")
+        private String certificate = "";
+
+        @Option(
+                names = "--force",
+                description = "Revoke it even if a running node uses it, or the cluster did not issue it.")
+        private boolean force;
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "revoke " + certificate,
+                    (stub, context) -> ClusterClient.access(stub)
+                            .revokeCertificate(RevokeCertificateRequest.newBuilder()
+                                    .setContext(context)
+                                    .setCertificate(certificate)
+                                    .setForce(force)
+                                    .build()),
+                    RevokeCertificateResponse::getEffectsList);
+        }
+    }
+
+    /** {@code drover certs renew}. */
+    @Command(
+            name = "renew",
+            description = {
+                "Gives the agent that answers, and its host's administrator, new keys without a restart.",
+                "Agents do this by themselves four months before expiry."
+            })
+    static final class Renew extends WriteCommand {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "renew the certificates of the agent that answers",
+                    (stub, context) -> ClusterClient.access(stub)
+                            .renewCertificate(RenewCertificateRequest.newBuilder()
+                                    .setContext(context)
+                                    .build()),
+                    RenewCertificateResponse::getEffectsList);
+        }
+    }
+
+    /** {@code drover certs init}. */
+    @Command(
+            name = "init",
+            description = "Writes a new certificate authority, for a cluster that was configured by hand.")
+    static final class Init extends BaseCommand {
+        @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.")
+        private String cluster = "";
+
+        @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: authority.pem.")
+        private Path out = Path.of("authority.pem");
+
+        @Mixin
+        private NameOptions names = new NameOptions();
+
+        @Override
+        protected ExitCode run() {
+            Path file = newFile(out);
+            writeSecret(
+                    file,
+                    CertificateAuthority.create(
+                                    cluster,
+                                    names.including(List.of()),
+                                    program().surroundings().clock().instant())
+                            .root()
+                            .toPem());
+            program().note("wrote " + file + "; keep it secret, and copy it into every node's tls folder");
+            return ExitCode.DONE;
+        }
+    }
+
+    private static Path newFile(Path wanted) {
+        Path file = wanted.toAbsolutePath();
+        if (Files.exists(file) || !Files.isWritable(file.resolveSibling("."))) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    file + " is not written",
+                    Files.exists(file) ? "it exists" : "its folder is missing or cannot be written",
+                    "name another with --out");
+        }
+        return file;
+    }
+
+    private static void writeSecret(Path file, String text) {
+        try {
+            PrivateFiles.write(file, text);
+        } catch (IOException e) {
+            throw CommandException.of(
+                    ExitCode.FAILED, file + " is not written", e.toString(), "name another with --out");
+        }
+    }
+}

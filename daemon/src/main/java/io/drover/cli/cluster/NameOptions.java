@@ -1,0 +1,32 @@
+package io.drover.cli.cluster;
+
+import io.drover.cli.setup.HostDiscovery;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.tls.AuthorityNames;
+import java.util.List;
+import java.util.stream.Stream;
+import picocli.CommandLine.Option;
+
+/** The option that limits a new certificate authority. */
+final class NameOptions {
+    @Option(
+            names = "--names",
+            split = ",",
+            paramLabel = "NAME",
+            description =
+                    "The host names, domains, addresses and subnets for which the cluster's authority may vouch. Default: this host's domain and subnets.")
+    private List<String> names = List.of();
+
+    /** Returns the limits, which include the given hosts. Throws {@link CommandException} if one is malformed. */
+    AuthorityNames including(List<String> hosts) {
+        try {
+            List<String> wider = names.isEmpty() ? HostDiscovery.neighbourhood(hosts) : names;
+            return new AuthorityNames(
+                    Stream.concat(hosts.stream(), wider.stream()).toList());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "no authority is created", String.valueOf(e.getMessage()), "correct the names");
+        }
+    }
+}

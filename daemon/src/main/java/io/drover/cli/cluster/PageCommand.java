@@ -1,0 +1,126 @@
+package io.drover.cli.cluster;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.CreateLoginLinkRequest;
+import io.drover.proto.v1.CreateLoginLinkResponse;
+import io.drover.proto.v1.EndLoginsRequest;
+import io.drover.proto.v1.EndLoginsResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.ListLoginsRequest;
+import io.drover.proto.v1.LoginStatus;
+import io.drover.proto.v1.RequestContext;
+import java.time.Duration;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover page}. */
+@Command(
+        name = "page",
+        description = "Prints a link that logs in to the page once, or only the page's address if the cluster is open.",
+        subcommands = {PageCommand.ListLogins.class, PageCommand.LogOut.class})
+public final class PageCommand extends BaseCommand.Client {
+    @Option(
+            names = "--as",
+            paramLabel = "NAME",
+            description = "Whom the events will name; only for administrators. Default: the name in your credentials.")
+    private String name = "";
+
+    @Option(
+            names = "--role",
+            paramLabel = "ROLE",
+            description = "viewer, operator or administrator. Default: your role.")
+    private String role = "";
+
+    @Option(
+            names = "--for",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description = "How long the link waits to be opened; at most 1h. Default: 5m.")
+    private @Nullable Duration lifetime;
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        CreateLoginLinkResponse link = client.hasCredentials() ? link(client) : openPage(client.status());
+        program().printer().print(() -> ProtoJson.tree(link), () -> List.of(link.getUrl()));
+        if (link.hasExpires()) {
+            program()
+                    .note("it works once, until "
+                            + Quantities.date(
+                                    link.getExpires(), program().surroundings().zone()));
+        }
+        return ExitCode.DONE;
+    }
+
+    private CreateLoginLinkResponse link(ClusterClient client) {
+        CreateLoginLinkRequest.Builder request = CreateLoginLinkRequest.newBuilder()
+                .setContext(RequestContext.newBuilder().setReason(program().reason()))
+                .setName(name)
+                .setRole(role);
+        if (lifetime != null) {
+            request.setLifetime(Quantities.toProto(lifetime));
+        }
+        return client.read(stub -> ClusterClient.access(stub).createLoginLink(request.build()));
+    }
+
+    private static CreateLoginLinkResponse openPage(GetStatusResponse status) {
+        String address = Lookup.node(status, status.getAnsweredBy()).getHttpAddress();
+        return CreateLoginLinkResponse.newBuilder()
+                .setUrl("http://" + address + "/")
+                .build();
+    }
+
+    /** {@code drover page logins}. */
+    @Command(name = "logins", description = "Lists who is logged in to the page.")
+    static final class ListLogins extends BaseCommand.Client {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            List<LoginStatus> all = client.read(
+                            stub -> ClusterClient.access(stub).listLogins(ListLoginsRequest.getDefaultInstance()))
+                    .getLoginsList();
+            Table table = new Table().column("NAME").column("ROLE").column("UNTIL");
+            all.forEach(each -> table.row(
+                    each.getName(),
+                    each.getRole(),
+                    Quantities.date(each.getExpires(), program().surroundings().zone())));
+            program()
+                    .printer()
+                    .print(
+                            () -> ProtoJson.array(all),
+                            () -> table.isEmpty()
+                                    ? List.of("nobody is logged in")
+                                    : table.lines(program().colours()));
+            return ExitCode.DONE;
+        }
+    }
+
+    /** {@code drover page logout}. */
+    @Command(name = "logout", description = "Ends a person's logins. All hosts know within seconds.")
+    static final class LogOut extends WriteCommand {
+        @Parameters(paramLabel = "NAME", description = "The person, as 'drover page logins' names them.")
+        private String name = "";
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "log " + name + " out",
+                    (stub, context) -> ClusterClient.access(stub)
+                            .endLogins(EndLoginsRequest.newBuilder()
+                                    .setContext(context)
+                                    .setName(name)
+                                    .build()),
+                    EndLoginsResponse::getEffectsList);
+        }
+    }
+}

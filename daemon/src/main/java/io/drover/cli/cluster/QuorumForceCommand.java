@@ -1,0 +1,101 @@
+package io.drover.cli.cluster;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.drover.proto.v1.EnsembleServiceGrpc;
+import io.drover.proto.v1.ForceEnsembleRequest;
+import io.drover.proto.v1.ForceEnsembleResponse;
+import io.drover.proto.v1.ForceQuorumRequest;
+import io.drover.proto.v1.ForceQuorumResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RequestContext;
+import java.time.Duration;
+import java.util.List;
+import java.util.function.BiFunction;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+
+/** {@code drover quorum force}. ZooKeeper comes first, because the voters are changed by a coordinator. */
+@Command(
+        name = "force",
+        description = {
+            "Makes a minority go on alone after most hosts were lost. The last resort.",
+            "Switch every silent host off first: if one still runs, its VMs run twice.",
+            "Needs --reason, and --yes without a terminal. It ends when a majority is back."
+        })
+final class QuorumForceCommand extends WriteCommand {
+    private static final String CONFIRMATION = "force";
+    private static final Duration WITH_ELECTION = Duration.ofSeconds(30);
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        requireReason("how you made sure that the silent hosts are off");
+        requireAnswer("");
+        ForceEnsembleResponse planned = forceEnsemble(client, true);
+        List<String> formerServers = planned.getFormerServersList();
+        if (planned.getDroppedCount() > 0 || planned.getAcceptsDamage()) {
+            String title = consequences(planned);
+            if (isDryRun()) {
+                return dryRun(title + "\n  - then the voters are forced too, if they have no majority", planned);
+            } else if (!confirmedDanger(title, CONFIRMATION)) {
+                return ExitCode.FAILED;
+            }
+            formerServers = forceEnsemble(client, false).getFormerServersList();
+        }
+        return forceVoters(client, formerServers);
+    }
+
+    private static String consequences(ForceEnsembleResponse planned) {
+        String text = "have ZooKeeper go on";
+        if (planned.getDroppedCount() > 0) {
+            text += " without " + String.join(", ", planned.getDroppedList())
+                    + "\n  - changes that only those servers have stored are lost"
+                    + "\n  - if they still run, there are two clusters, and VMs run twice";
+        }
+        return planned.getAcceptsDamage()
+                ? text + "\n  - the remaining server's data is damaged: all changes after the damage are lost"
+                : text;
+    }
+
+    private ForceEnsembleResponse forceEnsemble(ClusterClient client, boolean isDry) {
+        return write(
+                client,
+                (stub, context) -> EnsembleServiceGrpc.newBlockingStub(stub.getChannel())
+                        .withDeadline(stub.getCallOptions().getDeadline())
+                        .forceEnsemble(ForceEnsembleRequest.newBuilder()
+                                .setContext(context)
+                                .build()),
+                isDry,
+                WITH_ELECTION);
+    }
+
+    private ExitCode forceVoters(ClusterClient client, List<String> formerServers) {
+        BiFunction<ClusterServiceBlockingStub, RequestContext, ForceQuorumResponse> call =
+                (stub, context) -> stub.forceQuorum(ForceQuorumRequest.newBuilder()
+                        .setContext(context)
+                        .addAllFormerServers(formerServers)
+                        .build());
+        program().note("waiting for the remaining nodes to report");
+        ForceQuorumResponse planned = write(client, call, true);
+        GetStatusResponse status = client.status();
+        String silent = status.getNodesList().stream()
+                .filter(node -> node.getState() == NodeState.NODE_STATE_ISOLATED)
+                .map(NodeStatus::getName)
+                .collect(Collectors.joining(", "));
+        String title = "have the nodes that answer go on alone";
+        if (status.getQuorum().getSpare() < 0 && !silent.isEmpty()) {
+            title += "\n  - your word is the proof that these are off: " + silent
+                    + "\n  - their VMs start elsewhere at once; one that still runs there is ruined";
+        }
+        if (isDryRun()) {
+            return dryRun(title, planned);
+        }
+        return confirmedDanger(title, CONFIRMATION)
+                ? atOnce(client, call, ForceQuorumResponse::getEffectsList)
+                : ExitCode.FAILED;
+    }
+}

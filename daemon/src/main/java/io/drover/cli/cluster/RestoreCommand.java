@@ -1,0 +1,288 @@
+package io.drover.cli.cluster;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.backup.BackupFile;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.RequiredPath;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.text.Summaries;
+import io.drover.proto.v1.AddRuleRequest;
+import io.drover.proto.v1.AddVmRequest;
+import io.drover.proto.v1.AffinityRule;
+import io.drover.proto.v1.ArmRequest;
+import io.drover.proto.v1.Backup;
+import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.drover.proto.v1.DesiredState;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Rack;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.SetRackRequest;
+import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmSpec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover restore}. It makes ordinary requests, so the coordinator decides who owns each VM. */
+@Command(
+        name = "restore",
+        description = {
+            "Adds what a backup has and the cluster lacks, and ends safe mode. Running VMs are taken as they are, never stopped.",
+            "Exit code 3: something was refused; the command may be repeated."
+        })
+public final class RestoreCommand extends WriteCommand {
+    @Parameters(paramLabel = "FILE", description = "The backup.")
+    private @Nullable Path file;
+
+    @Option(
+            names = "--confirmed-off",
+            paramLabel = "NODE",
+            description =
+                    "A node of the backup that has not returned, and that you have made sure is off; may be repeated.")
+    private List<String> confirmedOff = List.of();
+
+    /**
+     * One change.
+     *
+     * @param isEssential whether its refusal ends the restore, because VMs must not start without it
+     */
+    private record Step(String text, boolean isEssential, Runnable change) {}
+
+    private final List<String> effects = new ArrayList<>();
+    private final List<String> refusals = new ArrayList<>();
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        Backup backup = read();
+        GetStatusResponse status = client.status();
+        Backup missing = missing(backup, BackupCommand.current(client, status));
+        List<Step> plan = plan(client, missing, status);
+        if (isDryRun() || program().asks()) {
+            plan.forEach(step -> program().note(step.text()));
+        }
+        if (isDryRun()) {
+            plan.forEach(step -> effects.add(step.text()));
+            program().note("nothing was changed; run it without --dry-run to apply the changes");
+        } else if (program().asks() && !confirmed()) {
+            return ExitCode.FAILED;
+        } else {
+            plan.forEach(this::attempt);
+        }
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        effects.forEach(answer.putArray("effects")::add);
+        refusals.forEach(answer.putArray("refusals")::add);
+        program()
+                .printer()
+                .print(
+                        () -> answer,
+                        () -> List.of(effects.size() + (isDryRun() ? " planned, " : " done, ") + refusals.size()
+                                + " refused"));
+        return refusals.isEmpty() ? ExitCode.DONE : ExitCode.REFUSED;
+    }
+
+    private Backup read() {
+        try {
+            return BackupFile.read(RequiredPath.of(file));
+        } catch (IOException e) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    file + " is no usable backup",
+                    String.valueOf(e.getMessage()),
+                    "agents keep others in 'backups' in their data folder");
+        }
+    }
+
+    private Backup missing(Backup backup, Backup now) {
+        if (!backup.getCluster().equals(now.getCluster())) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "nothing is restored",
+                    "the backup is of cluster " + backup.getCluster() + ", and this is " + now.getCluster(),
+                    "name the other cluster with --agents");
+        }
+        // The coordinator cannot wait for a node of which it has no record.
+        List<String> unknown = backup.getNodesList().stream()
+                .filter(node -> !now.getNodesList().contains(node) && !confirmedOff.contains(node))
+                .toList();
+        if (!unknown.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "nothing is restored",
+                    "these nodes have not returned, and may be running VMs: " + String.join(", ", unknown),
+                    "start their agents",
+                    "if you have made sure that one is off: add --confirmed-off NODE");
+        }
+        Backup.Builder missing = backup.toBuilder()
+                .clearNodes()
+                .clearVms()
+                .clearRules()
+                .clearRacks()
+                .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
+                .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
+                .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
+        now.getSettingsMap().keySet().forEach(missing::removeSettings);
+        return missing.build();
+    }
+
+    private static <T> List<T> without(List<T> wanted, List<T> present, Function<T, String> name) {
+        Set<String> names = present.stream().map(name).collect(Collectors.toSet());
+        return wanted.stream().filter(each -> !names.contains(name.apply(each))).toList();
+    }
+
+    /** VMs come last, so that rules and paused nodes decide where they start, and the most important first. */
+    private List<Step> plan(ClusterClient client, Backup missing, GetStatusResponse status) {
+        boolean isInSafeMode = BackupCommand.isInSafeMode(status);
+        List<Step> steps = new ArrayList<>();
+        if (missing.getSettingsCount() > 0) {
+            SetConfigRequest.Builder request = SetConfigRequest.newBuilder().putAllValues(missing.getSettingsMap());
+            steps.add(new Step(
+                    "set " + Summaries.all(missing.getSettingsMap().entrySet()),
+                    true,
+                    call(
+                            client,
+                            (stub, context) ->
+                                    stub.setConfig(request.setContext(context).build()))));
+        }
+        for (Rack rack : missing.getRacksList()) {
+            SetRackRequest.Builder request = SetRackRequest.newBuilder().setRack(rack);
+            steps.add(new Step(
+                    "add rack " + rack.getName(),
+                    true,
+                    call(
+                            client,
+                            (stub, context) ->
+                                    stub.setRack(request.setContext(context).build()))));
+        }
+        for (AffinityRule rule : missing.getRulesList()) {
+            AddRuleRequest.Builder request = AddRuleRequest.newBuilder().setRule(rule);
+            steps.add(new Step(
+                    "add rule " + rule.getName(),
+                    true,
+                    call(
+                            client,
+                            (stub, context) ->
+                                    stub.addRule(request.setContext(context).build()))));
+        }
+        for (NodeStatus node : status.getNodesList()) {
+            if (isInSafeMode && missing.getPausedNodesList().contains(node.getName()) && !BackupFile.isDrained(node)) {
+                DrainNodeRequest.Builder request = DrainNodeRequest.newBuilder().setNode(node.getName());
+                steps.add(new Step(
+                        "drain " + node.getName(),
+                        false,
+                        call(
+                                client,
+                                (stub, context) -> stub.drainNode(
+                                        request.setContext(context).build()))));
+            }
+        }
+        Set<String> stopped = Set.copyOf(missing.getStoppedVmsList());
+        inStartOrder(missing.getVmsList()).forEach(vm -> {
+            // Unless records were lost, somebody has removed the VM, and it may now run in another cluster.
+            boolean mayStart = isInSafeMode
+                    && !stopped.contains(vm.getName())
+                    && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
+            steps.add(
+                    mayStart
+                            ? new Step(
+                                    "add " + vm.getName() + ", and start it if it is off",
+                                    false,
+                                    add(client, vm, DesiredState.DESIRED_STATE_RUNNING))
+                            : new Step(
+                                    "add " + vm.getName() + " without starting it",
+                                    false,
+                                    () -> addOffOrAdopt(client, vm)));
+        });
+        if (isInSafeMode) {
+            steps.add(new Step("arm the cluster", false, () -> arm(client)));
+        }
+        return steps;
+    }
+
+    private Runnable call(ClusterClient client, BiFunction<ClusterServiceBlockingStub, RequestContext, ?> request) {
+        return () -> write(client, request, false);
+    }
+
+    private Runnable add(ClusterClient client, VmSpec vm, DesiredState desired) {
+        AddVmRequest.Builder request = AddVmRequest.newBuilder().setSpec(vm).setDesired(desired);
+        return call(
+                client,
+                (stub, context) -> stub.addVm(request.setContext(context).build()));
+    }
+
+    /** Sorts by priority, but a VM after those that it starts after: the cluster waits only for VMs that it has. */
+    private static Collection<VmSpec> inStartOrder(List<VmSpec> vms) {
+        Map<String, VmSpec> left = new HashMap<>();
+        vms.forEach(vm -> left.put(vm.getName(), vm));
+        List<VmSpec> ordered = new ArrayList<>();
+        vms.stream().sorted(Comparator.comparing(VmSpec::getPriority)).forEach(vm -> take(vm.getName(), left, ordered));
+        return ordered;
+    }
+
+    private static void take(String name, Map<String, VmSpec> left, List<VmSpec> ordered) {
+        VmSpec vm = left.remove(name);
+        if (vm != null) {
+            vm.getStartAfterList().forEach(earlier -> take(earlier, left, ordered));
+            ordered.add(vm);
+        }
+    }
+
+    private void addOffOrAdopt(ClusterClient client, VmSpec vm) {
+        try {
+            add(client, vm, DesiredState.DESIRED_STATE_OFF).run();
+        } catch (CommandException e) {
+            if (e.refusal() != RefusalCode.VM_RUNS) {
+                throw e;
+            }
+            add(client, vm, DesiredState.DESIRED_STATE_RUNNING).run();
+        }
+    }
+
+    private void arm(ClusterClient client) {
+        if (!refusals.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "the cluster stays in safe mode",
+                    "not everything is restored",
+                    "repeat this, or go on without the rest: drover arm");
+        }
+        write(
+                client,
+                (stub, context) ->
+                        stub.arm(ArmRequest.newBuilder().setContext(context).build()),
+                false);
+    }
+
+    private void attempt(Step step) {
+        try {
+            step.change().run();
+            effects.add(step.text());
+            program().note("done: " + step.text());
+        } catch (CommandException e) {
+            if (step.isEssential() || (e.code() != ExitCode.REFUSED && e.code() != ExitCode.USAGE)) {
+                throw e;
+            }
+            refusals.add(e.getMessage() + ": " + e.why());
+            program().note(e.text());
+        }
+    }
+}

@@ -1,0 +1,78 @@
+package io.drover.cli.cluster;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.Printer;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.proto.v1.CommitUpgradeRequest;
+import io.drover.proto.v1.CommitUpgradeResponse;
+import io.drover.proto.v1.GetStatusResponse;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** {@code drover upgrade}. */
+@Command(
+        name = "upgrade",
+        description = "Shows and completes a rolling upgrade.",
+        subcommands = {UpgradeCommand.Show.class, UpgradeCommand.Commit.class})
+public final class UpgradeCommand {
+    /** {@code drover upgrade status}. */
+    @Command(name = "status", description = "Shows the cluster's feature level, and each node's version and level.")
+    static final class Show extends BaseCommand.Client {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            GetStatusResponse status = client.status();
+            Printer printer = program().printer();
+            if (status.getCoordinator().isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.NO_COORDINATOR,
+                        "the versions are unknown",
+                        "no node coordinates the cluster",
+                        "drover status");
+            }
+            printer.print(() -> ProtoJson.tree(status), () -> lines(status, printer.colours()));
+            return ExitCode.DONE;
+        }
+
+        private static List<String> lines(GetStatusResponse status, boolean colours) {
+            Table table = new Table().column("NODE").column("VERSION").column("LEVEL");
+            status.getNodesList()
+                    .forEach(node -> table.row(
+                            node.getName(),
+                            node.getVersion(),
+                            node.hasFeatureLevel() ? node.getFeatureLevel() : "unknown"));
+            int level = Math.max(FeatureLevel.FIRST, status.getSettings().getFeatureLevel());
+            boolean isDue = status.getNodesList().stream().allMatch(node -> node.getFeatureLevel() > level);
+            List<String> lines = new ArrayList<>(
+                    List.of("feature level " + level + (isDue ? "; raise it with: drover upgrade commit" : ""), ""));
+            lines.addAll(table.lines(colours));
+            return lines;
+        }
+    }
+
+    /** {@code drover upgrade commit}. */
+    @Command(
+            name = "commit",
+            description = {
+                "Lets the cluster store the formats of its new version, once all nodes run it.",
+                "After that, no node can go back to the old version."
+            })
+    static final class Commit extends WriteCommand {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "raise the feature level: no node can go back to the old version",
+                    (stub, context) -> stub.commitUpgrade(CommitUpgradeRequest.newBuilder()
+                            .setContext(context)
+                            .build()),
+                    CommitUpgradeResponse::getEffectsList);
+        }
+    }
+}

@@ -1,0 +1,67 @@
+package io.drover.cli.command;
+
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.VmId;
+import io.drover.model.text.NameMatch;
+import io.drover.model.text.NearMiss;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.VmStatus;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiFunction;
+
+/** Finds nodes and VMs in a status by name, as the coordinator does. */
+public final class Lookup {
+    private static final int GREATEST_LIST = 20;
+
+    private Lookup() {}
+
+    public static NodeStatus node(GetStatusResponse status, String name) {
+        return node(status, name, NameMatch::ofNode);
+    }
+
+    /** Finds a node that is to be fenced. Only case is ignored, as by the coordinator. */
+    public static NodeStatus nodeToFence(GetStatusResponse status, String name) {
+        return node(status, name, NameMatch::of);
+    }
+
+    private static NodeStatus node(
+            GetStatusResponse status, String name, BiFunction<String, List<String>, Optional<String>> match) {
+        List<String> names = nodeNames(status);
+        return status.getNodes(names.indexOf(match.apply(name, names).orElseThrow(() -> unknown("node", name, names))));
+    }
+
+    public static VmStatus vm(GetStatusResponse status, String name) {
+        List<String> names = status.getVmsList().stream().map(VmStatus::getName).toList();
+        return status.getVms(names.indexOf(byNameOnHost(status, name)
+                .or(() -> NameMatch.of(name, names))
+                .orElseThrow(() -> unknown("vm", name, names))));
+    }
+
+    /** Finds a VM by the name that it had on its host when it was added. */
+    public static Optional<String> byNameOnHost(GetStatusResponse status, String name) {
+        return status.getVmsList().stream()
+                .map(VmStatus::getName)
+                .filter(VmId.of(name).value()::equals)
+                .findFirst();
+    }
+
+    public static List<String> nodeNames(GetStatusResponse status) {
+        return status.getNodesList().stream().map(NodeStatus::getName).toList();
+    }
+
+    private static CommandException unknown(String kind, String name, List<String> known) {
+        String noun = kind.equals("vm") ? "VM" : kind;
+        String list = String.join(", ", known.subList(0, Math.min(GREATEST_LIST, known.size())));
+        String why = known.isEmpty()
+                ? "the cluster has no " + noun
+                : "the cluster has " + list + (known.size() > GREATEST_LIST ? ", ..." : "");
+        List<String> remedies = new ArrayList<>();
+        NearMiss.of(name, known).ifPresent(nearest -> remedies.add("did you mean '" + nearest + "'?"));
+        remedies.add("list them with: drover " + kind + " list");
+        return new CommandException(ExitCode.USAGE, "unknown " + noun + " '" + name + "'", why, remedies);
+    }
+}

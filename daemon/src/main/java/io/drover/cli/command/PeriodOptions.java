@@ -1,0 +1,74 @@
+package io.drover.cli.command;
+
+import com.google.protobuf.Timestamp;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.TimeText;
+import java.time.Instant;
+import java.time.ZonedDateTime;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import picocli.CommandLine.Option;
+
+/** The options that choose a period. */
+public final class PeriodOptions {
+    @Option(
+            names = "--since",
+            paramLabel = "TIME",
+            description =
+                    "Only from then on: an age such as 2h, today's 14:30, 'yesterday 10pm', a date, or '2026-03-01 14:30'.")
+    private String since = "";
+
+    @Option(names = "--until", paramLabel = "TIME", description = "Only before then, written as for --since.")
+    private String until = "";
+
+    /**
+     * Passes on the ends that are given.
+     *
+     * @param now in the time zone that the operator means
+     * @throws CommandException if an option is malformed, or the period is empty
+     */
+    public void read(ZonedDateTime now, Consumer<Timestamp> first, Consumer<Timestamp> last) {
+        Optional<Instant> from = time("--since", since, now);
+        Optional<Instant> to = time("--until", until, now);
+        if (from.isPresent() && to.isPresent() && !from.get().isBefore(to.get())) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "--since " + since + " is not before --until " + until, "", "exchange them");
+        }
+        if (from.filter(now.toInstant()::isBefore).isPresent()) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "--since " + since + " is in the future", "", TimeText.PAST_FORMS);
+        }
+        from.map(PeriodOptions::toProto).ifPresent(first);
+        to.map(PeriodOptions::toProto).ifPresent(last);
+    }
+
+    private static Optional<Instant> time(String option, String text, ZonedDateTime now) {
+        return parse(option, text, TimeText.PAST_FORMS, () -> TimeText.past(text, now));
+    }
+
+    /**
+     * Reads a {@linkplain TimeText#future future time}; empty if the option is not given.
+     *
+     * @throws CommandException if it is malformed or past
+     */
+    public static Optional<Instant> ahead(String option, String text, ZonedDateTime now, Instant after) {
+        return parse(option, text, TimeText.FUTURE_FORMS, () -> TimeText.future(text, now, after));
+    }
+
+    private static Optional<Instant> parse(String option, String text, String remedy, Supplier<Instant> parser) {
+        try {
+            return text.isEmpty() ? Optional.empty() : Optional.of(parser.get());
+        } catch (IllegalArgumentException e) {
+            throw CommandException.of(ExitCode.USAGE, option + ": " + e.getMessage(), "", remedy);
+        }
+    }
+
+    private static Timestamp toProto(Instant time) {
+        return Timestamp.newBuilder()
+                .setSeconds(time.getEpochSecond())
+                .setNanos(time.getNano())
+                .build();
+    }
+}

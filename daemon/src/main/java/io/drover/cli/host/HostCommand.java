@@ -1,0 +1,323 @@
+package io.drover.cli.host;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.HostServices;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.RequiredPath;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.output.HostTables;
+import io.drover.cli.output.Printer;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.HostFinding;
+import io.drover.proto.v1.HostFindingState;
+import io.drover.proto.v1.HostRequest;
+import io.drover.proto.v1.HostState;
+import io.drover.proto.v1.HostStates;
+import io.drover.proto.v1.HostVerification;
+import io.drover.proto.v1.SmokeTestRequest;
+import io.drover.proto.v1.SmokeTestResult;
+import io.drover.proto.v1.SmokeTestStep;
+import io.drover.proto.v1.VerificationServiceGrpc;
+import io.drover.proto.v1.VerifyHostsRequest;
+import io.drover.proto.v1.VmStatus;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code drover host}. */
+@Command(
+        name = "host",
+        description = {
+            "Sets Hyper-V hosts up for live migration, checks them, and rehearses failovers.",
+            "Every 'drover node' command also works here, such as 'drover host list'."
+        },
+        subcommands = {
+            HostCommand.Settings.class,
+            HostCommand.Setup.class,
+            HostCommand.Verify.class,
+            HostCommand.SmokeTest.class,
+            HostRehearseCommand.class
+        })
+public final class HostCommand {
+    /** A command about the hosts' live migration settings. */
+    abstract static class OfSettings extends BaseCommand {
+        @Mixin
+        HostOptions.Access access = new HostOptions.Access();
+
+        @Mixin
+        HostOptions.Wanted wanted = new HostOptions.Wanted();
+    }
+
+    /** {@code drover host settings}. */
+    @Command(
+            name = "settings",
+            description = {
+                "Shows the live migration settings of hosts, and where they differ from the" + " configuration.",
+                "Exit code 1: a setting differs, or a host does not answer."
+            })
+    static final class Settings extends OfSettings {
+        @Override
+        protected ExitCode run() {
+            HostRequest request = HostOptions.request(program(), access, wanted);
+            HostStates states =
+                    HostOptions.checked(() -> RootCommand.hostServices().settings(request));
+            Printer printer = program().printer();
+            printer.print(
+                    () -> ProtoJson.array(states.getHostsList()), () -> HostTables.settings(states, printer.colours()));
+            boolean isAsWanted = states.getHostsList().stream()
+                    .allMatch(each -> each.getProblem().isEmpty() && each.getDifferencesCount() == 0);
+            return isAsWanted ? ExitCode.DONE : ExitCode.FAILED;
+        }
+    }
+
+    /** {@code drover host setup}. */
+    @Command(
+            name = "setup",
+            description = {
+                "Enables live migration on hosts and applies the configured settings: authentication,"
+                        + " performance, limits, networks, and no automatic start of clustered VMs.",
+                "Safe to repeat: correct settings are not touched. Each setting is read again after it"
+                        + " was written.",
+                "Delegation is for a domain administrator: --delegation-script prints the PowerShell for it.",
+                "Exit code 1: a host could not be asked, refused, or has not kept what it accepted."
+            })
+    static final class Setup extends OfSettings {
+        @Option(names = "--dry-run", description = "Show what would be changed; change nothing.")
+        private boolean dryRun;
+
+        @Option(
+                names = "--delegation-script",
+                description = "Print the PowerShell by which a domain administrator lets these hosts move VMs to each"
+                        + " other, and do nothing else.")
+        private boolean isForScript;
+
+        @Option(
+                names = "--file-server",
+                paramLabel = "NAME",
+                description = "With --delegation-script: the full name of an SMB server that holds VMs. Repeatable.")
+        private List<String> fileServers = new ArrayList<>();
+
+        @Override
+        protected ExitCode run() {
+            if (isForScript) {
+                String script = HostOptions.checked(
+                        () -> RootCommand.hostServices().delegationScript(access.hosts(), fileServers));
+                program().surroundings().out().print(script);
+                program().surroundings().out().flush();
+                return ExitCode.DONE;
+            }
+            if (!fileServers.isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.USAGE, "--file-server needs --delegation-script", "", "drover host setup --help");
+            }
+            HostRequest request = HostOptions.request(program(), access, wanted);
+            if (dryRun || program().asks()) {
+                HostStates now =
+                        HostOptions.checked(() -> RootCommand.hostServices().settings(request));
+                if (dryRun) {
+                    print(now);
+                    program().note("nothing was changed; run it without --dry-run to apply the changes");
+                    return verdict(now);
+                }
+                HostTables.changes(now, program().colours()).forEach(program()::note);
+                boolean isThereAnything = now.getHostsList().stream().anyMatch(each -> each.getDifferencesCount() > 0);
+                if (isThereAnything && !confirmed()) {
+                    return ExitCode.FAILED;
+                }
+            }
+            HostStates done =
+                    HostOptions.checked(() -> RootCommand.hostServices().setUp(request));
+            print(done);
+            return verdict(done);
+        }
+
+        private void print(HostStates states) {
+            Printer printer = program().printer();
+            printer.print(
+                    () -> ProtoJson.array(states.getHostsList()), () -> HostTables.changes(states, printer.colours()));
+        }
+
+        private static ExitCode verdict(HostStates states) {
+            return states.getHostsList().stream().map(HostState::getProblem).allMatch(String::isEmpty)
+                    ? ExitCode.DONE
+                    : ExitCode.FAILED;
+        }
+    }
+
+    /** {@code drover host verify}. */
+    @Command(
+            name = "verify",
+            description = {
+                "Checks what would block live migration, on each host and between each pair of hosts.",
+                "It changes nothing. A VM of each source is checked against each target, which tries delegation, names,"
+                        + " ports and storage.",
+                "Without hosts and --config, the cluster's agents check their own hosts, with their own account.",
+                "Exit code 3: something stands in the way."
+            })
+    static final class Verify extends OfSettings {
+        private static final Duration THROUGH_AGENTS = Duration.ofMinutes(12);
+
+        @Option(names = "--all", description = "Also show the checks that passed.")
+        private boolean isAll;
+
+        @Option(
+                names = "--node",
+                paramLabel = "NODE",
+                description = "Through the agents: only this node, and the pairs that it is in.")
+        private String node = "";
+
+        @Override
+        protected ExitCode run() {
+            HostVerification verification = access.isGiven() ? directly() : throughAgents();
+            Printer printer = program().printer();
+            printer.print(
+                    () -> ProtoJson.array(verification.getFindingsList()),
+                    () -> HostTables.findings(verification, isAll, printer.colours()));
+            return verification.getFindingsList().stream()
+                            .map(HostFinding::getState)
+                            .anyMatch(each -> each == HostFindingState.HOST_FINDING_STATE_BLOCKED)
+                    ? ExitCode.REFUSED
+                    : ExitCode.DONE;
+        }
+
+        private HostVerification directly() {
+            if (!node.isEmpty()) {
+                throw CommandException.of(
+                        ExitCode.USAGE, "--node takes neither hosts nor --config", "", "drover host verify --help");
+            }
+            HostRequest request = HostOptions.request(program(), access, wanted);
+            return HostOptions.checked(() -> RootCommand.hostServices().verify(request));
+        }
+
+        private HostVerification throughAgents() {
+            try (ClusterClient client = program().client()) {
+                GetStatusResponse status = client.status();
+                VerifyHostsRequest request = VerifyHostsRequest.newBuilder()
+                        .setNode(node.isEmpty() ? "" : Lookup.node(status, node).getName())
+                        .addAllVms(status.getVmsList().stream()
+                                .map(VmStatus::getName)
+                                .toList())
+                        .build();
+                HostVerification found = client.write(
+                        stub -> VerificationServiceGrpc.newBlockingStub(stub.getChannel())
+                                .withDeadline(stub.getCallOptions().getDeadline())
+                                .verifyHosts(request),
+                        THROUGH_AGENTS);
+                if (found.getFindingsCount() == 0) {
+                    throw CommandException.of(
+                            ExitCode.USAGE,
+                            "nothing was verified",
+                            "no such node is a Hyper-V host",
+                            "drover validate");
+                }
+                return found;
+            }
+        }
+    }
+
+    /** {@code drover host smoke-test}. */
+    @Command(
+            name = "smoke-test",
+            description = {
+                "Sends a host every query that an agent uses, and records the answers in anonymised form.",
+                "It only reads, unless --change-settings or --self-test is given. docs/hyperv.md has the whole test, with a script.",
+                "Exit code 1: an answer was not what an agent needs."
+            })
+    static final class SmokeTest extends BaseCommand {
+        @Mixin
+        private HostOptions.Access access = new HostOptions.Access();
+
+        @Option(
+                names = "--output-folder",
+                required = true,
+                paramLabel = "FOLDER",
+                description = "Where records.jsonl is written; appended to if it is there.")
+        private @Nullable Path folder;
+
+        @Option(
+                names = "--change-settings",
+                description = "Also change the migration limit, read it again, and put it back.")
+        private boolean changesSettings;
+
+        @Option(
+                names = "--self-test",
+                paramLabel = "PART",
+                description =
+                        "For Test-DroverHost.ps1 -SelfTest: runs its part CONFIGURE, HOST, AGENT, CLEANUP or REPORT. Refuses the --config of a real cluster.")
+        private HostServices.@Nullable SelfTestPart part;
+
+        @Override
+        protected ExitCode run() {
+            return part == null ? smokeTest() : selfTest(part);
+        }
+
+        private ExitCode selfTest(HostServices.SelfTestPart wanted) {
+            String config = access.form().getConfig();
+            if (config.isEmpty() || !access.hosts().isEmpty() || changesSettings) {
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "--self-test needs --config, and takes neither hosts nor --change-settings",
+                        "",
+                        "Test-DroverHost.ps1 -SelfTest");
+            }
+            return HostOptions.checked(() -> {
+                try {
+                    return RootCommand.hostServices()
+                                    .selfTest(
+                                            wanted,
+                                            Path.of(config),
+                                            RequiredPath.of(folder),
+                                            program().surroundings().out()::println)
+                            ? ExitCode.DONE
+                            : ExitCode.FAILED;
+                } catch (IOException e) {
+                    throw notRecorded(e);
+                }
+            });
+        }
+
+        private ExitCode smokeTest() {
+            SmokeTestRequest request = SmokeTestRequest.newBuilder()
+                    .setAccess(access.form())
+                    .setOutputFolder(
+                            RequiredPath.of(folder).toAbsolutePath().normalize().toString())
+                    .setChangeSettings(changesSettings)
+                    .build();
+            Printer printer = program().printer();
+            SmokeTestResult result = HostOptions.checked(() -> test(request, printer));
+            printer.print(() -> ProtoJson.tree(result), List::of);
+            program().note("records in " + result.getRecords());
+            return result.getStepsList().stream().allMatch(SmokeTestStep::getPassed) ? ExitCode.DONE : ExitCode.FAILED;
+        }
+
+        private SmokeTestResult test(SmokeTestRequest request, Printer printer) {
+            try {
+                return RootCommand.hostServices().smokeTest(request, step -> {
+                    if (printer.forPeople()) {
+                        program().surroundings().out().println(HostTables.step(step, printer.colours()));
+                    }
+                });
+            } catch (IOException e) {
+                throw notRecorded(e);
+            }
+        }
+
+        private static CommandException notRecorded(IOException cause) {
+            return CommandException.of(
+                    ExitCode.FAILED,
+                    "the answers cannot be recorded",
+                    String.valueOf(cause.getMessage()),
+                    "name a folder that can be written with --output-folder");
+        }
+    }
+}

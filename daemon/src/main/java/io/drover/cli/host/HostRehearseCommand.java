@@ -1,0 +1,176 @@
+package io.drover.cli.host;
+
+import com.fasterxml.jackson.databind.node.NullNode;
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.Printer;
+import io.drover.cli.output.RehearsalView;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.DurationText;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RehearsalReport;
+import io.drover.proto.v1.RehearsalServiceGrpc;
+import io.drover.proto.v1.RehearseRequest;
+import io.drover.proto.v1.RequestContext;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover host rehearse}. */
+@Command(
+        name = "rehearse",
+        description = {
+            "Tries live migrations, pauses, takeovers and retirements between two Hyper-V nodes, with scratch VMs.",
+            "It runs in the agents, and touches nothing but what it makes. Ctrl-C ends it, and the agents clear it away.",
+            "Exit code 1: a step has failed."
+        })
+final class HostRehearseCommand extends WriteCommand {
+    private static final Duration USUAL_WATCH = Duration.ofMinutes(10);
+
+    /** Far more than all other steps take. */
+    private static final Duration STEPS = Duration.ofHours(2);
+
+    @Parameters(index = "0", paramLabel = "NODE", description = "The node on which the scratch VMs begin.")
+    private String first = "";
+
+    @Parameters(index = "1", paramLabel = "OTHER", description = "The node that takes them over.")
+    private String second = "";
+
+    @Option(
+            names = "--folder",
+            paramLabel = "SHARE",
+            description = "A folder on the share to try. Default: where most VMs are, or else from hypervisor.folders.")
+    private String folder = "";
+
+    @Option(
+            names = "--restart-service",
+            description =
+                    "Also play the death of the first node, by restarting its service vmms. It must have no VM in memory.")
+    private boolean restartsService;
+
+    @Option(
+            names = "--watch",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description = "With --restart-service: how long to watch that no checkpoint is merged. Default: 10m.")
+    private @Nullable Duration watch;
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        RehearseRequest request = request(client.status());
+        RehearsalReport plan =
+                write(client, (stub, context) -> call(stub, context, request).next(), true, WITH_HOSTS);
+        Printer printer = program().printer();
+        if (isDryRun()) {
+            printer.print(() -> ProtoJson.tree(plan), () -> effects("would be done: ", plan));
+            program().note("nothing was changed; run it without --dry-run to rehearse");
+            return ExitCode.DONE;
+        }
+        if (restartsService && !program().isAnsweredFor()) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "--restart-service needs confirmation; nothing was changed",
+                    "there is no terminal, and nobody can manage the VMs of " + plan.getFirst() + " meanwhile",
+                    "add --yes if you are sure");
+        }
+        effects("", plan).forEach(program()::note);
+        if (program().asks() && !confirmed()) {
+            return ExitCode.FAILED;
+        }
+        RehearsalReport report =
+                follow(client, request.toBuilder().setFolder(plan.getFolder()).build());
+        printer.print(
+                () -> ProtoJson.tree(report),
+                () -> RehearsalView.results(
+                        report.getResultsList(), program().surroundings().zone(), printer.colours()));
+        program().note(report.getPassed() ? "the rehearsal has passed" : "the rehearsal has failed");
+        return report.getPassed() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private Duration watchTime() {
+        return Objects.requireNonNullElse(watch, USUAL_WATCH);
+    }
+
+    private RehearseRequest request(GetStatusResponse status) {
+        if (watch != null && !restartsService) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "--watch needs --restart-service", "", "drover host rehearse --help");
+        }
+        RehearseRequest.Builder request = RehearseRequest.newBuilder()
+                .setFirst(host(status, first))
+                .setSecond(host(status, second))
+                .setFolder(folder);
+        return (restartsService ? request.setWatch(Times.toProto(watchTime())) : request).build();
+    }
+
+    private static String host(GetStatusResponse status, String name) {
+        NodeStatus node = Lookup.node(status, name);
+        if (node.getWitness()) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    node.getName() + " cannot be rehearsed",
+                    "it is a witness, and runs no VMs",
+                    "drover node list");
+        }
+        return node.getName();
+    }
+
+    private List<String> effects(String prefix, RehearsalReport plan) {
+        List<String> lines = new ArrayList<>(List.of(
+                prefix + "rehearse failovers between " + plan.getFirst() + " and " + plan.getSecond(),
+                "  small scratch VMs are made in a new folder in " + plan.getFolder() + ", and removed with it"));
+        if (restartsService) {
+            lines.add("  the service vmms of " + plan.getFirst()
+                    + " is restarted three times, and disks are watched for " + DurationText.format(watchTime()));
+        }
+        return lines;
+    }
+
+    private static Iterator<RehearsalReport> call(
+            ClusterServiceBlockingStub stub, RequestContext context, RehearseRequest request) {
+        return RehearsalServiceGrpc.newBlockingStub(stub.getChannel())
+                .withDeadline(stub.getCallOptions().getDeadline())
+                .rehearse(request.toBuilder().setContext(context).build());
+    }
+
+    /** Prints the steps as they end, and returns the last report. */
+    private RehearsalReport follow(ClusterClient client, RehearseRequest request) {
+        Printer printer = program().printer();
+        int width = Math.max(request.getFirst().length(), request.getSecond().length());
+        return client.once(
+                        stub -> {
+                            RehearsalReport last = RehearsalReport.getDefaultInstance();
+                            for (var reports = call(stub, context(false), request); reports.hasNext(); ) {
+                                int shown = last.getStepsCount();
+                                last = reports.next();
+                                List<String> lines = last.getStepsList().stream()
+                                        .skip(shown)
+                                        .map(step -> RehearsalView.step(step, width, printer.colours()))
+                                        .toList();
+                                if (printer.forPeople()) {
+                                    printer.printNext(NullNode::getInstance, () -> lines);
+                                }
+                            }
+                            return last;
+                        },
+                        STEPS.plus(watchTime()))
+                .orElseThrow(() -> CommandException.of(
+                        ExitCode.FAILED,
+                        "the rehearsal has been interrupted",
+                        "the agent that led it does not answer; the hosts' agents clear it away by themselves",
+                        "try again in a minute"));
+    }
+}

@@ -1,0 +1,126 @@
+package io.drover.cli.maintenance;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.engine.maintenance.MaintenanceStep;
+import io.drover.engine.maintenance.StepResult;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.platform.messages.Times;
+import io.drover.proto.v1.CancelOperationRequest;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.DrainNodeResponse;
+import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.GetConfigResponse;
+import io.drover.proto.v1.MaintenanceRecord;
+import io.drover.proto.v1.ResumeNodeRequest;
+import io.drover.proto.v1.SetMaintenanceRequest;
+import java.time.Duration;
+
+/** The calls of a maintenance run. They are ordinary requests, which follow the coordinator wherever it moves. */
+record MaintenanceCalls(WriteCommand command, ClusterClient client) {
+
+    static MaintenanceRecord read(ClusterClient client) {
+        return config(client).getMaintenance();
+    }
+
+    /** Waits for a coordinator as a write does. */
+    static GetConfigResponse config(ClusterClient client) {
+        return client.write(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()));
+    }
+
+    /** Agents up to release 0.3.0 refuse it, and then expect none. */
+    void giveSignOfLife(String runner) {
+        SetMaintenanceRequest.Builder request =
+                SetMaintenanceRequest.newBuilder().setSignOfLife(true);
+        request.getMaintenanceBuilder().setRunner(runner);
+        try {
+            command.write(
+                    client,
+                    (stub, context) ->
+                            stub.setMaintenance(request.setContext(context).build()),
+                    false);
+        } catch (CommandException lost) {
+            // The next one follows, and the run itself notices a cluster that is away.
+        }
+    }
+
+    void store(MaintenanceRecord run, boolean isDryRun) {
+        SetMaintenanceRequest.Builder request = SetMaintenanceRequest.newBuilder()
+                .setMaintenance(run.toBuilder().clearChangedAt());
+        command.write(
+                client,
+                (stub, context) ->
+                        stub.setMaintenance(request.setContext(context).build()),
+                isDryRun);
+    }
+
+    StepResult.Tried tryDrain(NodeId node, DrainPolicy policy, Duration limit) {
+        return new StepResult.Tried(requestDrain(node, policy, limit, true).getPlan().getBlockedList().stream()
+                .map(blocked -> new StepResult.Staying(blocked.getVm(), blocked.getReason()))
+                .toList());
+    }
+
+    StepResult drain(NodeId node, DrainPolicy policy, Duration limit) {
+        return new StepResult.Begun(new OperationId(
+                requestDrain(node, policy, limit, false).getOperation().getId()));
+    }
+
+    private DrainNodeResponse requestDrain(NodeId node, DrainPolicy policy, Duration limit, boolean isDryRun) {
+        DrainNodeRequest.Builder request =
+                DrainPolicyCodec.toRequest(policy).setNode(node.value()).setDeadline(Times.toProto(limit));
+        try {
+            return send(request.setForUpdate(!isDryRun), isDryRun);
+        } catch (CommandException e) {
+            // Agents up to release 0.4.0 refuse the field.
+            if (isDryRun
+                    || e.code() != ExitCode.REFUSED
+                    || client.status().getNodesList().stream()
+                            .allMatch(other -> other.getFeatureLevel() > FeatureLevel.OWN_MAINTENANCE)) {
+                throw e;
+            }
+            return send(request.clearForUpdate(), false);
+        }
+    }
+
+    private DrainNodeResponse send(DrainNodeRequest.Builder request, boolean isDryRun) {
+        return command.write(
+                client,
+                (stub, context) -> stub.drainNode(request.setContext(context).build()),
+                isDryRun);
+    }
+
+    StepResult resume(MaintenanceStep.Resume step) {
+        ResumeNodeRequest.Builder request = ResumeNodeRequest.newBuilder()
+                .setNode(step.node().value())
+                .setFailback(
+                        step.failback() == io.drover.model.settings.FailbackMode.NONE
+                                ? FailbackMode.FAILBACK_MODE_NONE
+                                : FailbackMode.FAILBACK_MODE_IMMEDIATE);
+        String id = command.write(
+                        client,
+                        (stub, context) ->
+                                stub.resumeNode(request.setContext(context).build()),
+                        false)
+                .getOperation()
+                .getId();
+        return id.isEmpty() ? StepResult.NONE : new StepResult.Begun(new OperationId(id));
+    }
+
+    StepResult cancel(OperationId id) {
+        CancelOperationRequest.Builder request =
+                CancelOperationRequest.newBuilder().setId(id.value());
+        command.write(
+                client,
+                (stub, context) ->
+                        stub.cancelOperation(request.setContext(context).build()),
+                false);
+        return StepResult.NONE;
+    }
+}

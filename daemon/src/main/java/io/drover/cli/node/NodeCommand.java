@@ -1,0 +1,212 @@
+package io.drover.cli.node;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.cluster.ClusterCommand;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.Choices;
+import io.drover.cli.command.DrainOptions;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.output.NodeDetails;
+import io.drover.cli.output.Printer;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.StatusView;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.platform.messages.DrainPolicyCodec;
+import io.drover.proto.v1.ClearFaultsRequest;
+import io.drover.proto.v1.ClearFaultsResponse;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.EvacuateNodeRequest;
+import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.ResumeNodeRequest;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover node}. */
+@Command(
+        name = "node",
+        description = "Lists, adds, drains, resumes, fences and removes nodes.",
+        subcommands = {
+            NodeCommand.ListNodes.class,
+            NodeCommand.Show.class,
+            NodeCommand.Drain.class,
+            NodeCommand.Resume.class,
+            NodeCommand.Evacuate.class,
+            ClusterCommand.Token.class,
+            ClusterCommand.Join.class,
+            NodeLeaveCommand.class,
+            NodeReplaceCommand.class,
+            FencingCommands.Fence.class,
+            FencingCommands.ConfirmDead.class,
+            FencingCommands.ClearQuarantine.class,
+            NodeCommand.ClearFaults.class,
+            FencingCommands.Remove.class
+        })
+public final class NodeCommand {
+    /** {@code drover node list}. */
+    @Command(name = "list", description = "Lists the nodes.")
+    static final class ListNodes extends BaseCommand.Client {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            GetStatusResponse status = client.status();
+            Printer printer = program().printer();
+            printer.print(
+                    () -> ProtoJson.array(status.getNodesList()),
+                    () -> new StatusView(status, printer.colours()).nodes());
+            return ExitCode.DONE;
+        }
+    }
+
+    /** {@code drover node show}. */
+    @Command(name = "show", description = "Shows one node with its lease, vote, fencing and health probes.")
+    static final class Show extends BaseCommand.Client {
+        @Parameters(paramLabel = "NODE", description = "Name of the node.")
+        private String name = "";
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            GetStatusResponse status = client.status();
+            NodeStatus node = Lookup.node(status, name);
+            Printer printer = program().printer();
+            printer.print(
+                    () -> ProtoJson.tree(node),
+                    () -> NodeDetails.show(
+                            node,
+                            Quantities.instant(status.getAt()),
+                            program().surroundings().zone(),
+                            printer.colours()));
+            return ExitCode.DONE;
+        }
+    }
+
+    /** {@code drover node drain}. */
+    @Command(
+            name = "drain",
+            description = {
+                "Pauses a node and moves its VMs elsewhere by live migration.",
+                "Exit code with --wait: 0 the node is empty; 1 something is left; 5 the deadline passed and something is"
+                        + " left. With --dry-run: 3 if a VM has nowhere to go."
+            })
+    static final class Drain extends WriteCommand.OfNode {
+        @Option(names = "--wait", description = "Show progress until the drain has ended.")
+        private boolean wait;
+
+        @Option(
+                names = "--to",
+                paramLabel = "NODE",
+                description = "Send every VM there. Default: wherever it fits best.")
+        private String target = "";
+
+        @Option(
+                names = "--deadline",
+                paramLabel = "DURATION",
+                converter = Durations.class,
+                description = "Give up on the remaining VMs after this time, such as 10m. Default: no limit.")
+        private @Nullable Duration deadline;
+
+        @Option(names = "--force", description = "Restart VMs elsewhere if they cannot migrate live.")
+        private boolean force;
+
+        @Mixin
+        private DrainOptions staying = new DrainOptions();
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            DrainNodeRequest.Builder request = DrainPolicyCodec.toRequest(
+                            staying.policy().withForce(force))
+                    .setNode(name)
+                    .setTarget(target);
+            if (deadline != null) {
+                request.setDeadline(Quantities.toProto(deadline));
+            }
+            return carryOut(
+                    client,
+                    "drain node " + name,
+                    ClusterClient.WRITE_TRY,
+                    wait,
+                    (stub, context) ->
+                            stub.drainNode(request.clone().setContext(context).build()));
+        }
+    }
+
+    /** {@code drover node resume}. */
+    @Command(
+            name = "resume",
+            description = {
+                "Takes a node back into service.",
+                "--failback immediate also works later, to bring back the VMs that stayed away."
+            })
+    static final class Resume extends WriteCommand.OfNode {
+        @Option(
+                names = "--failback",
+                paramLabel = "MODE",
+                converter = Choices.Failback.class,
+                description = "immediate: the VMs that the drain took away return at once; policy: those that prefer"
+                        + " this node; none: nothing returns. Default: policy.")
+        private FailbackMode failback = FailbackMode.FAILBACK_MODE_POLICY;
+
+        @Option(names = "--wait", description = "Show progress until the VMs have returned.")
+        private boolean wait;
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            ResumeNodeRequest.Builder request =
+                    ResumeNodeRequest.newBuilder().setNode(name).setFailback(failback);
+            return carryOut(
+                    client,
+                    "resume node " + name,
+                    ClusterClient.WRITE_TRY,
+                    wait,
+                    (stub, context) ->
+                            stub.resumeNode(request.clone().setContext(context).build()));
+        }
+    }
+
+    /** {@code drover node evacuate}. */
+    @Command(
+            name = "evacuate",
+            description = "Moves a node's VMs elsewhere, as far as the others can hold them, without pausing it.")
+    static final class Evacuate extends WriteCommand.OfNode {
+        @Option(names = "--wait", description = "Show progress until the evacuation has ended.")
+        private boolean wait;
+
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            EvacuateNodeRequest.Builder request =
+                    EvacuateNodeRequest.newBuilder().setNode(name);
+            return carryOut(
+                    client,
+                    "evacuate node " + name,
+                    ClusterClient.WRITE_TRY,
+                    wait,
+                    (stub, context) -> stub.evacuateNode(
+                            request.clone().setContext(context).build()));
+        }
+    }
+
+    /** {@code drover node clear-faults}. */
+    @Command(
+            name = "clear-faults",
+            description = "Clears a node's hardware faults after their repair: it may own VMs again.")
+    static final class ClearFaults extends WriteCommand.OfNode {
+        @Override
+        protected ExitCode run(ClusterClient client) {
+            return carryOutChange(
+                    client,
+                    "clear the hardware faults of node " + name,
+                    (stub, context) -> stub.clearFaults(ClearFaultsRequest.newBuilder()
+                            .setContext(context)
+                            .setNode(name)
+                            .build()),
+                    ClearFaultsResponse::getEffectsList);
+        }
+    }
+}

@@ -1,0 +1,158 @@
+package io.drover.cli.node;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.AgentFile;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.Quiet;
+import io.drover.cli.command.RequiredPath;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.Durations;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.LeaveRequest;
+import io.drover.proto.v1.LeaveResponse;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code drover node leave}. */
+@Command(
+        name = "leave",
+        description = {
+            "Tells this host's agent that the host shuts down, and waits until its VMs have left; for the scripts that run"
+                    + " before a shutdown.",
+            "Exit code: 0 nothing is left here; 5 the limit passed and something is left; 6 the agent does not answer."
+        })
+final class NodeLeaveCommand extends BaseCommand {
+    private static final Duration ASK_EVERY = Duration.ofMillis(500);
+
+    /** An agent that has been silent this long is unlikely to return soon. */
+    private static final Duration SILENCE = Duration.ofSeconds(20);
+
+    @Option(
+            names = "--config",
+            required = true,
+            paramLabel = "FILE",
+            description = "The configuration file of this host's agent.")
+    private @Nullable Path config;
+
+    @Option(
+            names = "--limit",
+            paramLabel = "DURATION",
+            converter = Durations.class,
+            description = "Wait no longer than this. Default: 10m.")
+    private Duration limit = Duration.ofMinutes(10);
+
+    @Option(names = "--stay", description = "The shutdown was called off: the node is in service again.")
+    private boolean stay;
+
+    @Option(
+            names = "--for-good",
+            description =
+                    "Leave the cluster: drain, give up the vote and the ZooKeeper server, end the agent, remove the node and"
+                            + " revoke its certificates. It may be repeated after an interruption.")
+    private boolean forGood;
+
+    @Option(names = "--dry-run", description = "With --for-good: show what would be done; change nothing.")
+    private boolean dryRun;
+
+    @Override
+    protected ExitCode run() {
+        Quiet.libraries(program().surroundings());
+        if (forGood ? stay : dryRun) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    forGood ? "--stay cannot be combined with --for-good" : "--dry-run needs --for-good",
+                    "",
+                    "drover node leave --help");
+        } else if (forGood) {
+            return new HostEviction(this, AgentFile.read(RequiredPath.of(config))).run(dryRun, limit);
+        }
+        try (ClusterClient client = program()
+                .client(AgentFile.read(RequiredPath.of(config))
+                        .agent(program().surroundings().clock()))) {
+            return stay ? stay(client) : leave(client);
+        }
+    }
+
+    private ExitCode stay(ClusterClient client) {
+        LeaveResponse answer = ask(client);
+        program().note(answer.getNode() + " is in service again");
+        return ExitCode.DONE;
+    }
+
+    private ExitCode leave(ClusterClient client) {
+        long end = System.nanoTime() + limit.toNanos();
+        long heard = System.nanoTime();
+        LeaveResponse last = LeaveResponse.getDefaultInstance();
+        while (true) {
+            Optional<LeaveResponse> answer = tryAsk(client, heard);
+            if (answer.isPresent()) {
+                heard = System.nanoTime();
+                tellChange(last, answer.get());
+                last = answer.get();
+                if (last.getVmsCount() == 0 && last.getNoted()) {
+                    program().note(last.getNode() + ": nothing is left here");
+                    return ExitCode.DONE;
+                }
+            }
+            if (System.nanoTime() - end >= 0) {
+                throw tooLate(last);
+            }
+            pause();
+        }
+    }
+
+    /** Tolerates an agent that is restarting. */
+    private Optional<LeaveResponse> tryAsk(ClusterClient client, long heard) {
+        try {
+            return Optional.of(ask(client));
+        } catch (CommandException e) {
+            if (e.code() != ExitCode.UNREACHABLE || System.nanoTime() - heard > SILENCE.toNanos()) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private void tellChange(LeaveResponse before, LeaveResponse now) {
+        if (now.getVmsCount() > 0 && !now.getVmsList().equals(before.getVmsList())) {
+            program().note(now.getNode() + ": " + now.getVmsCount() + " left: " + String.join(", ", now.getVmsList()));
+        }
+    }
+
+    private CommandException tooLate(LeaveResponse last) {
+        String why = last.getVmsCount() > 0
+                ? "still here: " + String.join(", ", last.getVmsList())
+                : "no coordinator has recorded the shutdown";
+        boolean isHeard = !last.getNode().isEmpty();
+        return CommandException.of(
+                ExitCode.DEADLINE,
+                (isHeard ? last.getNode() : "this host") + " is not empty after " + limit.toSeconds() + " s",
+                isHeard ? why : "its agent has not answered",
+                "drover status");
+    }
+
+    private LeaveResponse ask(ClusterClient client) {
+        LeaveRequest request = LeaveRequest.newBuilder().setStays(stay).build();
+        // Only this host's agent is called, but the usual client rules apply.
+        return client.write(stub -> HostServiceGrpc.newBlockingStub(stub.getChannel())
+                .withDeadline(stub.getCallOptions().getDeadline())
+                .leave(request));
+    }
+
+    private static void pause() {
+        try {
+            // Only the timeout ends this wait.
+            boolean unused = new CountDownLatch(1).await(ASK_EVERY.toMillis(), TimeUnit.MILLISECONDS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw CommandException.of(ExitCode.FAILED, "interrupted; the node keeps draining", "");
+        }
+    }
+}

@@ -1,0 +1,296 @@
+package io.drover.cli.node;
+
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.OperationWatch;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.local.ClusterPoller;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.problem.RefusalCode;
+import io.drover.proto.v1.CertificateStatus;
+import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.DrainNodeResponse;
+import io.drover.proto.v1.DrainStatus;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.ListCertificatesRequest;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.RemainingVm;
+import io.drover.proto.v1.RemoveNodeRequest;
+import io.drover.proto.v1.RemoveVoterRequest;
+import io.drover.proto.v1.RequestContext;
+import io.drover.proto.v1.RevokeCertificateRequest;
+import io.drover.tls.AccessRole;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.BiPredicate;
+
+/**
+ * The steps that take a node out of its cluster. They are planned from the cluster's present state and made by ordinary
+ * requests, so an interrupted command may be repeated. Planning throws {@link CommandException} for a step that the
+ * cluster would refuse.
+ */
+final class NodeRemoval {
+    /** A change on the cluster or this host. */
+    interface Action {
+        void run() throws IOException;
+    }
+
+    private record Step(String text, Action action) {}
+
+    private final List<Step> steps = new ArrayList<>();
+    private final BaseCommand command;
+    private final RootCommand program;
+    private final ClusterClient client;
+    private final String name;
+    private final Duration limit;
+    private List<RemainingVm> remaining = List.of();
+
+    /** Takes, beside its parts, the node's name and the limit for each wait. */
+    NodeRemoval(BaseCommand command, ClusterClient client, String name, Duration limit) {
+        this.command = command;
+        this.program = command.program();
+        this.client = client;
+        this.name = name;
+        this.limit = limit;
+    }
+
+    /** Returns the node as the coordinator sees it; empty if it is removed. */
+    Optional<NodeStatus> node() {
+        return find(status());
+    }
+
+    private GetStatusResponse status() {
+        GetStatusResponse status = client.status();
+        if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "node " + name + " is not removed",
+                    "there is no coordinator",
+                    "drover status");
+        }
+        return status;
+    }
+
+    private Optional<NodeStatus> find(GetStatusResponse status) {
+        return status.getNodesList().stream()
+                .filter(node -> node.getName().equals(name))
+                .findFirst();
+    }
+
+    void plan(String text, Action action) {
+        steps.add(new Step(text, action));
+    }
+
+    void planDrain(NodeStatus node) {
+        if (node.getWitness()
+                || node.getState() == NodeState.NODE_STATE_DOWN
+                || (node.getState() == NodeState.NODE_STATE_PAUSED && node.getVmsCount() == 0)) {
+            return;
+        }
+        boolean hasBegun = node.getDrainStatus() == DrainStatus.DRAIN_STATUS_IN_PROGRESS;
+        if (!hasBegun && drain(true).getPlan().getBlockedCount() > 0) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "node " + name + " stays",
+                    "some of its VMs cannot move",
+                    "drover node drain " + name + " --dry-run");
+        }
+        plan("drain " + name, () -> {
+            String operation = hasBegun
+                    ? node.getDrainOperation()
+                    : drain(false).getOperation().getId();
+            ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
+            if (code != ExitCode.DONE) {
+                throw CommandException.of(
+                        code, "node " + name + " stays", "it is not empty", "move or stop its VMs, then repeat this");
+            }
+        });
+    }
+
+    private DrainNodeResponse drain(boolean isDry) {
+        DrainNodeRequest request = DrainNodeRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .setDeadline(Quantities.toProto(limit))
+                .build();
+        return client.write(stub -> stub.drainNode(request));
+    }
+
+    void planVote(NodeStatus node) {
+        if (removeVoter(true) || node.getVoter()) {
+            plan("take the vote from " + name, () -> {
+                removeVoter(false);
+                await(
+                        "it still votes",
+                        (status, now) -> !now.getVoter() && status.getQuorum().getKnown());
+            });
+        }
+    }
+
+    /** Returns false if the node is not configured to vote. */
+    private boolean removeVoter(boolean isDry) {
+        RemoveVoterRequest request = RemoveVoterRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .build();
+        try {
+            client.write(stub -> stub.removeVoter(request));
+            return true;
+        } catch (CommandException e) {
+            if (e.refusal() == RefusalCode.NOT_A_VOTER) {
+                return false;
+            }
+            throw e;
+        }
+    }
+
+    /** Waits until the node is down and its session has ended. */
+    void awaitDown(String otherwise) {
+        await(
+                otherwise,
+                (status, node) -> node.getState() == NodeState.NODE_STATE_DOWN
+                        && node.getGrpcAddress().isEmpty());
+    }
+
+    private void await(String otherwise, BiPredicate<GetStatusResponse, NodeStatus> isDone) {
+        try {
+            new ClusterPoller(name, this::status, limit, () -> {})
+                    .until(status -> find(status)
+                            .filter(node -> !isDone.test(status, node))
+                            .map(node -> otherwise));
+        } catch (CommandException e) {
+            throw CommandException.of(
+                    ExitCode.DEADLINE,
+                    "node " + name + " is not removed after " + limit.toSeconds() + " s",
+                    e.why(),
+                    "bring back or remove the other nodes that are down, then repeat this",
+                    "drover quorum show");
+        }
+    }
+
+    void planRemoval(NodeStatus node) {
+        remaining = node.getRemainingVmsList();
+        if (!node.hasHeardAgo() && !node.getWitness()) {
+            program.note(
+                    name + " has not reported to this coordinator, so it may have unclustered VMs that are not listed");
+        }
+        plan("remove node " + name + " and forget its VMs that are not clustered", () -> {
+            awaitDown("its agent is running");
+            remove(false);
+        });
+    }
+
+    /** Throws the cluster's refusal, which says how to release them, if the node still owns VMs. */
+    void requireNoVms(NodeStatus node) {
+        if (node.getVmsCount() > 0) {
+            remove(true);
+        }
+    }
+
+    private void remove(boolean isDry) {
+        RemoveNodeRequest request = RemoveNodeRequest.newBuilder()
+                .setContext(context(isDry))
+                .setNode(name)
+                .setForce(true)
+                .build();
+        client.write(stub -> stub.removeNode(request));
+    }
+
+    /** Returns none for a cluster without TLS. */
+    static List<CertificateStatus> certificates(ClusterClient client) {
+        try {
+            return client.read(stub ->
+                            ClusterClient.access(stub).listCertificates(ListCertificatesRequest.getDefaultInstance()))
+                    .getCertificatesList();
+        } catch (CommandException e) {
+            if (e.refusal() == RefusalCode.UNKNOWN_CALL) {
+                return List.of();
+            }
+            throw e;
+        }
+    }
+
+    List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
+        return certificates(client).stream()
+                .filter(each -> each.getName().equals(holder) && each.getRole().equals(role.toString()))
+                .toList();
+    }
+
+    void planRevocation(String holder, AccessRole role) {
+        if (certificatesOf(holder, role).stream().anyMatch(each -> !each.getRevoked())) {
+            plan("revoke the certificates of " + holder, () -> revoke(holder));
+        }
+    }
+
+    /** Takes a name or a serial number. Forces it, because an agent may not have noticed yet that the node is gone. */
+    void revoke(String certificate) {
+        RevokeCertificateRequest request = RevokeCertificateRequest.newBuilder()
+                .setContext(context(false))
+                .setCertificate(certificate)
+                .setForce(true)
+                .build();
+        try {
+            client.write(stub -> ClusterClient.access(stub).revokeCertificate(request))
+                    .getEffectsList()
+                    .forEach(program::note);
+        } catch (CommandException e) {
+            // Whoever revokes their own certificate is refused the answer.
+            if (e.refusal() != RefusalCode.CERTIFICATE_REVOKED) {
+                throw e;
+            }
+        }
+    }
+
+    private RequestContext context(boolean isDry) {
+        return RequestContext.newBuilder()
+                .setActor(program.surroundings().account())
+                .setReason(program.reason())
+                .setDryRun(isDry)
+                .setRequestId(UUID.randomUUID().toString())
+                .build();
+    }
+
+    /** Shows the steps, or carries them out. Returns false if the operator declines. */
+    boolean carryOut(boolean isDryRun) {
+        remaining.forEach(
+                vm -> program.note("VM " + vm.getName() + " is still registered on " + name + ": " + vm.getNote()));
+        if (isDryRun || program.asks()) {
+            steps.forEach(step -> program.note(step.text));
+        }
+        if (isDryRun) {
+            program.note("nothing was changed; run it without --dry-run to apply the changes");
+            return true;
+        } else if (program.asks() && !command.confirmed()) {
+            return false;
+        }
+        for (Step step : steps) {
+            try {
+                step.action.run();
+            } catch (IOException e) {
+                throw CommandException.of(
+                        ExitCode.FAILED, "not done: " + step.text, e.toString(), "remove the cause, then repeat this");
+            }
+            program.note("done: " + step.text);
+        }
+        return true;
+    }
+
+    /** Returns the steps and the remaining VMs for {@code -o json}. */
+    ObjectNode effects() {
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        steps.stream().map(Step::text).forEach(answer.putArray("effects")::add);
+        answer.set("remainingVms", ProtoJson.array(remaining));
+        return answer;
+    }
+}

@@ -1,0 +1,126 @@
+package io.drover.cli.node;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.NameMatch;
+import io.drover.proto.v1.CertificateStatus;
+import io.drover.proto.v1.CreateJoinTokenRequest;
+import io.drover.proto.v1.GetConfigRequest;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Rack;
+import io.drover.tls.AccessRole;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code drover node replace}. */
+@Command(
+        name = "replace",
+        description = {
+            "Removes a dead node, revokes its certificates, and prints the token with which its successor joins.",
+            "It may be repeated after an interruption."
+        })
+final class NodeReplaceCommand extends WriteCommand.OfNode {
+    /** Allows for several changes of the voters, a lease apart. */
+    private static final Duration LIMIT = Duration.ofMinutes(5);
+
+    @Option(names = "--with", paramLabel = "NAME", description = "Name of the new node. Default: the same.")
+    private @Nullable String successor;
+
+    private String token = "";
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        // After an interruption, only the certificates may still know the name.
+        name = NameMatch.ofNode(name, Lookup.nodeNames(client.status()))
+                .or(() -> NameMatch.ofNode(
+                        name,
+                        NodeRemoval.certificates(client).stream()
+                                .map(CertificateStatus::getName)
+                                .distinct()
+                                .toList()))
+                .orElse(name);
+        NodeRemoval removal = new NodeRemoval(this, client, name, LIMIT);
+        Optional<NodeStatus> node = removal.node();
+        if (node.isPresent()) {
+            requireDead(node.get());
+            removal.requireNoVms(node.get());
+            removal.planVote(node.get());
+            removal.planRemoval(node.get());
+        } else if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "unknown node '" + name + "'", "", "list them with: drover node list");
+        }
+        String next = successor == null ? name : successor;
+        Optional<String> manualJoin = joinWithoutToken(client, next);
+        // Asked now, because the caller's credentials may be revoked by the end.
+        List<Rack> racks = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
+                .getRacksList();
+        List<String> leftOut =
+                Inheritance.leftOut(name, next, racks, client.status().getVmsList());
+        removal.planRevocation(name, AccessRole.AGENT);
+        if (manualJoin.isEmpty()) {
+            removal.plan(
+                    "create a token for 'drover node join' on " + next, () -> token = createToken(client, next, false));
+        }
+        // These may be the caller's own credentials.
+        removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
+        if (!removal.carryOut(isDryRun())) {
+            return ExitCode.FAILED;
+        }
+        leftOut.forEach(program()::note);
+        manualJoin.ifPresent(program()::note);
+        program()
+                .printer()
+                .print(
+                        () -> removal.effects().put("token", token),
+                        () -> token.lines().toList());
+        return ExitCode.DONE;
+    }
+
+    private void requireDead(NodeStatus node) {
+        if (node.getState() != NodeState.NODE_STATE_DOWN) {
+            throw CommandException.of(
+                    ExitCode.REFUSED,
+                    "node " + name + " is not replaced",
+                    "it is not down",
+                    "if it works: add the new host, then run 'drover node leave --for-good' on the old one",
+                    "if it is off for good: drover node confirm-dead " + name + " --reason TEXT");
+        }
+    }
+
+    /** Says how the new host joins a cluster that issues no tokens; empty if a token can be created. */
+    private Optional<String> joinWithoutToken(ClusterClient client, String next) {
+        try {
+            createToken(client, next, true);
+            return Optional.empty();
+        } catch (CommandException e) {
+            String join = "this cluster has no join tokens: configure the agent of " + next
+                    + " like the others, and start it";
+            return Optional.of(
+                    switch (e.refusal()) {
+                        case UNKNOWN_CALL -> join;
+                        case EXTERNAL_PKI -> join + "; revoke the old certificate: drover certs revoke SERIAL --force";
+                        default -> throw e;
+                    });
+        }
+    }
+
+    private String createToken(ClusterClient client, String next, boolean isDry) {
+        CreateJoinTokenRequest.Builder request =
+                CreateJoinTokenRequest.newBuilder().setNode(next).setReplacesNode(name);
+        return write(
+                        client,
+                        (stub, context) -> ClusterClient.access(stub)
+                                .createJoinToken(request.setContext(context).build()),
+                        isDry)
+                .getToken();
+    }
+}

@@ -1,0 +1,78 @@
+package io.drover.cli.placement;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.text.Summaries;
+import io.drover.proto.v1.GetCapacityRequest;
+import io.drover.proto.v1.GetCapacityResponse;
+import io.drover.proto.v1.HostLoss;
+import io.drover.proto.v1.PlaceLoss;
+import java.util.ArrayList;
+import java.util.List;
+import picocli.CommandLine.Command;
+
+/** {@code drover capacity}. */
+@Command(
+        name = "capacity",
+        description = {
+            "Shows how many hosts may fail at once, which failures would be the worst, and what the loss of a rack or a site means.",
+            "Exit code 1: fewer than placement.spareHosts have room."
+        })
+public final class CapacityCommand extends BaseCommand.Client {
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        GetCapacityResponse answer = client.read(stub -> stub.getCapacity(GetCapacityRequest.getDefaultInstance()));
+        program().printer().print(() -> ProtoJson.tree(answer), () -> lines(answer));
+        return answer.getToleratedByRoom() < answer.getSpareHosts() ? ExitCode.FAILED : ExitCode.DONE;
+    }
+
+    private List<String> lines(GetCapacityResponse answer) {
+        boolean colours = program().printer().colours();
+        List<String> lines = new ArrayList<>();
+        lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: there is room for the VMs of "
+                + answer.getToleratedByRoom() + ", and the quorum survives " + answer.getToleratedByQuorum()
+                + "; placement.spareHosts is " + answer.getSpareHosts());
+        Table worst = table("WORST LOSS");
+        for (HostLoss loss : answer.getWorstList()) {
+            addRow(
+                    worst,
+                    String.join(", ", loss.getNodesList()) + (loss.getExhaustive() ? "" : " (of those tried)"),
+                    loss);
+        }
+        lines.add("");
+        lines.addAll(worst.lines(colours));
+        Table places = table("LOSS OF");
+        for (PlaceLoss place : answer.getPlacesList()) {
+            addRow(places, place.getPlace() + (place.getKeepsQuorum() ? "" : " (stops the cluster)"), place.getLoss());
+        }
+        if (!places.isEmpty()) {
+            lines.add("");
+            lines.addAll(places.lines(colours));
+        }
+        return lines;
+    }
+
+    private static Table table(String firstColumn) {
+        return new Table()
+                .column(firstColumn)
+                .numbers("FREE AFTERWARDS")
+                .column("WITHOUT ROOM")
+                .column("NO OTHER HOST SUITS");
+    }
+
+    private static void addRow(Table table, String lost, HostLoss loss) {
+        table.row(
+                lost,
+                Quantities.bytes(loss.getMemoryFree()),
+                loss.getHomelessCount() == 0
+                        ? ""
+                        : Summaries.names(loss.getHomelessList()) + " (" + Quantities.bytes(loss.getHomelessMemory())
+                                + ")",
+                Summaries.names(loss.getBarredList()));
+    }
+}

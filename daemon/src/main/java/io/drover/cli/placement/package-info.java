@@ -1,0 +1,5 @@
+/** Commands for rules, racks, capacity and balancing. */
+@NullMarked
+package io.drover.cli.placement;
+
+import org.jspecify.annotations.NullMarked;

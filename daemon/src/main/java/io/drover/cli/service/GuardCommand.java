@@ -1,0 +1,24 @@
+package io.drover.cli.service;
+
+import io.drover.cli.command.RequiredPath;
+import io.drover.cli.command.RootCommand;
+import java.nio.file.Path;
+import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+
+/** {@code drover guard}. */
+@Command(
+        name = "guard",
+        description = "Pauses this host's guests before its lease expires if the agent does not; started and"
+                + " supervised by the agent.")
+public final class GuardCommand implements Callable<Integer> {
+    @Option(names = "--config", required = true, paramLabel = "FILE", description = "The agent's configuration file.")
+    private @Nullable Path config;
+
+    @Override
+    public Integer call() {
+        return RootCommand.services().guard(RequiredPath.of(config));
+    }
+}

@@ -1,0 +1,101 @@
+package io.drover.cli.status;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.output.EventView;
+import io.drover.cli.output.Printer;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.proto.client.EventFilter;
+import io.drover.proto.v1.Event;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.ListEventsResponse;
+import io.drover.proto.v1.WatchEventsRequest;
+import io.drover.proto.v1.WatchEventsResponse;
+import java.time.ZoneId;
+import java.util.List;
+import java.util.function.Consumer;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code drover events}. */
+@Command(name = "events", description = "Shows the cluster's history, oldest first.")
+public final class EventsCommand extends BaseCommand.Client {
+    private static final int DEFAULT_LIMIT = 100;
+    private static final int GREATEST_LIMIT = 10_000;
+
+    @Option(names = "--follow", description = "Follow new events as they happen, until Ctrl-C.")
+    private boolean follow;
+
+    @Option(names = "--limit", paramLabel = "N", description = "The newest N, 1 to 10000. Default: 100.")
+    private int limit = DEFAULT_LIMIT;
+
+    @Mixin
+    private final EventOptions filters = new EventOptions();
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        if (limit < 1 || limit > GREATEST_LIMIT) {
+            throw CommandException.of(
+                    ExitCode.USAGE,
+                    "--limit: " + limit + " (expected: 1 to " + GREATEST_LIMIT + ")",
+                    "",
+                    "give another");
+        }
+        Surroundings here = program().surroundings();
+        ListEventsRequest request = filters.request(here.clock().instant().atZone(here.zone()))
+                .setLimit(limit)
+                .build();
+        if (follow && request.hasUntil()) {
+            throw CommandException.of(ExitCode.USAGE, "--follow has no end", "", "leave out --until or --follow");
+        }
+        return follow ? follow(client, request) : list(client, request);
+    }
+
+    private List<Event> past(ClusterClient client, ListEventsRequest request) {
+        ListEventsResponse answer = client.read(stub -> stub.listEvents(request));
+        if (answer.getSilentNodesCount() > 0) {
+            program().note("could not be asked: " + String.join(", ", answer.getSilentNodesList()));
+        }
+        // An older agent ignores the filters.
+        return answer.getEventsList().stream().filter(new EventFilter(request)).toList();
+    }
+
+    private ExitCode list(ClusterClient client, ListEventsRequest request) {
+        List<Event> events = past(client, request);
+        Printer printer = program().printer();
+        printer.print(
+                () -> ProtoJson.array(events),
+                () -> EventView.list(events, program().surroundings().zone(), printer.colours()));
+        if (events.size() == limit && request.hasSince()) {
+            program().note("these are the newest " + limit + "; see more with --limit");
+        }
+        return ExitCode.DONE;
+    }
+
+    private ExitCode follow(ClusterClient client, ListEventsRequest request) {
+        Printer printer = program().printer();
+        ZoneId zone = program().surroundings().zone();
+        EventFilter filter = new EventFilter(request);
+        SeenEvents seen = new SeenEvents();
+        Consumer<Event> show = event -> {
+            // A notice of missing events has no number.
+            if (event.getSequence() == 0 || (filter.test(event) && seen.add(event))) {
+                printer.printNext(
+                        () -> ProtoJson.tree(event), () -> List.of(EventView.line(event, zone, printer.colours())));
+            }
+        };
+        // The stream's backlog is not filtered, and lacks the events of hosts that are gone.
+        past(client, request).forEach(show);
+        WatchEventsRequest watch =
+                WatchEventsRequest.newBuilder().setBacklog(limit).build();
+        client.<WatchEventsResponse>follow(stub -> stub.watchEvents(watch), message -> {
+            show.accept(message.getEvent());
+            return !program().surroundings().out().checkError();
+        });
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,43 @@
+package io.drover.cli.status;
+
+import io.drover.api.json.ProtoJson;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.PeriodOptions;
+import io.drover.cli.output.IncidentView;
+import io.drover.cli.output.Printer;
+import io.drover.cli.shell.ExitCode;
+import io.drover.cli.shell.Surroundings;
+import io.drover.proto.v1.GetIncidentRequest;
+import io.drover.proto.v1.GetIncidentResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code drover incident}. */
+@Command(
+        name = "incident",
+        description =
+                "Tells the last failure, or the last one in a period: its first sign, the proof, each VM's outage, and what is still to do.")
+public final class IncidentCommand extends BaseCommand.Client {
+    @Mixin
+    private final PeriodOptions period = new PeriodOptions();
+
+    @Option(names = "--list", description = "Instead list the incidents of the period, newest first.")
+    private boolean isList;
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        Surroundings here = program().surroundings();
+        GetIncidentRequest.Builder request = GetIncidentRequest.newBuilder();
+        period.read(here.clock().instant().atZone(here.zone()), request::setSince, request::setUntil);
+        GetIncidentResponse answer = client.read(stub -> stub.getIncident(request.build()));
+        Printer printer = program().printer();
+        printer.print(
+                () -> ProtoJson.tree(answer),
+                () -> isList
+                        ? IncidentView.list(answer, here.zone(), printer.colours())
+                        : IncidentView.show(answer, here.zone(), printer.colours()));
+        return ExitCode.DONE;
+    }
+}

@@ -1,0 +1,213 @@
+package io.drover.cli.status;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.drover.api.json.ProtoJson;
+import io.drover.api.json.ProtoWords;
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.BaseCommand;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.output.Colour;
+import io.drover.cli.output.EstimateView;
+import io.drover.cli.output.Quantities;
+import io.drover.cli.output.RehearsalView;
+import io.drover.cli.output.ReplicationView;
+import io.drover.cli.output.Table;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.Labelled;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.text.NameOrder;
+import io.drover.platform.messages.FaultMessages;
+import io.drover.platform.messages.VmHosts;
+import io.drover.proto.v1.Care;
+import io.drover.proto.v1.ClusterHealth;
+import io.drover.proto.v1.FailoverAdvice;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.ListRehearsalsRequest;
+import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.Outlook;
+import io.drover.proto.v1.RehearsalResult;
+import io.drover.proto.v1.RehearsalServiceGrpc;
+import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmStatus;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover validate}. */
+@Command(
+        name = "validate",
+        description = {
+            "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
+            "Estimates each VM's failover time, and says what would shorten it. That advice does not change the exit code.",
+            "For Hyper-V hosts it also shows whether and when they were rehearsed, and the state of Hyper-V Replica.",
+            "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, replication is failing or unknown, or no VM would start after a power failure."
+        })
+public final class ValidateCommand extends BaseCommand.Client {
+    @Parameters(paramLabel = "VM", description = "Only these VMs, and no hosts.")
+    private List<String> names = List.of();
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        GetStatusResponse status = client.status();
+        if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
+            throw CommandException.of(
+                    ExitCode.NO_COORDINATOR,
+                    "no VM could fail over now",
+                    "the cluster has no coordinator",
+                    "see why with: drover status");
+        }
+        List<VmStatus> vms = names.isEmpty()
+                ? status.getVmsList().stream()
+                        .sorted(Comparator.comparing(VmStatus::getName, NameOrder::compare))
+                        .toList()
+                : names.stream().map(name -> Lookup.vm(status, name)).toList();
+        List<NodeStatus> hosts = status.getNodesList().stream()
+                .filter(node -> names.isEmpty() && node.hasDrain())
+                .sorted(Comparator.comparing(NodeStatus::getName, NameOrder::compare))
+                .toList();
+        if (status.getNodesList().stream().noneMatch(NodeStatus::hasDrain) && status.getVmsCount() > 0) {
+            throw CommandException.of(
+                    ExitCode.FAILED,
+                    "the cluster cannot be validated",
+                    "its coordinator is too old",
+                    "upgrade " + status.getCoordinator());
+        }
+        List<String> problems = FaultMessages.problems(status)
+                .filter(problem ->
+                        problem.kind() == FaultKind.FENCING_DEVICE || problem.kind() == FaultKind.NO_COLD_START)
+                .map(Fault::text)
+                .toList();
+        List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
+        List<FailoverAdvice> advice = adviceFor(vms, status);
+        program()
+                .printer()
+                .print(
+                        () -> tree(vms, hosts, problems, rehearsals, advice),
+                        () -> lines(vms, hosts, problems, rehearsals, advice));
+        boolean isWell = vms.stream().noneMatch(this::isUnsafe)
+                && vms.stream()
+                        .filter(VmStatus::hasReplication)
+                        .map(VmStatus::getReplication)
+                        .allMatch(ReplicationView::isCurrent)
+                && hosts.stream().allMatch(host -> host.getDrain().getPossible());
+        return isWell && problems.isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
+    }
+
+    private static List<FailoverAdvice> adviceFor(List<VmStatus> vms, GetStatusResponse status) {
+        Set<String> ids = vms.stream()
+                .flatMap(vm -> vm.getFailover().getEstimate().getAdviceList().stream())
+                .collect(Collectors.toSet());
+        return status.getFailoverAdviceList().stream()
+                .filter(advice -> ids.contains(advice.getId()))
+                .toList();
+    }
+
+    /** Rehearsals do not change the verdict, so an agent that cannot tell of them is no failure. */
+    private static List<RehearsalResult> rehearsals(ClusterClient client) {
+        try {
+            return client.read(stub -> RehearsalServiceGrpc.newBlockingStub(stub.getChannel())
+                            .withDeadline(stub.getCallOptions().getDeadline())
+                            .listRehearsals(ListRehearsalsRequest.getDefaultInstance()))
+                    .getResultsList();
+        } catch (CommandException e) {
+            return List.of();
+        }
+    }
+
+    private boolean isUnsafe(VmStatus vm) {
+
+        return vm.hasFailover() && !vm.getFailover().getPossible() && (isMeantToFailOver(vm) || !names.isEmpty());
+    }
+
+    private static boolean isMeantToFailOver(VmStatus vm) {
+        if (vm.getFailover().hasObstacle()) {
+            return Labelled.find(
+                            ObstacleKind.class, vm.getFailover().getObstacle().getKind())
+                    .filter(ObstacleKind::isOptOut)
+                    .isEmpty();
+        }
+        // A coordinator up to 0.3.0 names no obstacle.
+        return vm.getCare() == Care.CARE_PROTECTED && vm.getPriority() != VmPriority.VM_PRIORITY_NO_AUTO_START;
+    }
+
+    private static JsonNode tree(
+            List<VmStatus> vms,
+            List<NodeStatus> hosts,
+            List<String> problems,
+            List<RehearsalResult> rehearsals,
+            List<FailoverAdvice> advice) {
+        ObjectNode tree = JsonNodeFactory.instance.objectNode();
+        ArrayNode ofVms = tree.putArray("vms");
+        for (VmStatus vm : vms) {
+            ObjectNode entry = ofVms.addObject().put("name", vm.getName()).put("node", vm.getNode());
+            entry.set("failover", vm.hasFailover() ? ProtoJson.tree(vm.getFailover()) : tree.nullNode());
+            if (vm.hasReplication()) {
+                entry.set("replication", ProtoJson.tree(vm.getReplication()));
+            }
+        }
+        ArrayNode ofHosts = tree.putArray("nodes");
+        hosts.forEach(
+                host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
+        problems.forEach(tree.putArray("problems")::add);
+        tree.set("rehearsals", ProtoJson.array(rehearsals));
+        tree.set("advice", ProtoJson.array(advice));
+        return tree;
+    }
+
+    private List<String> lines(
+            List<VmStatus> vms,
+            List<NodeStatus> hosts,
+            List<String> problems,
+            List<RehearsalResult> rehearsals,
+            List<FailoverAdvice> advice) {
+        Table ofVms = new Table()
+                .column("VM")
+                .column("NODE")
+                .column("COULD FAIL OVER")
+                .column("WHY NOT");
+        for (VmStatus vm : vms) {
+            Outlook outlook = vm.getFailover();
+            ofVms.row(
+                    vm.getName(),
+                    VmHosts.of(vm),
+                    vm.hasFailover() ? answer(outlook, "to " + outlook.getTarget()) : "",
+                    vm.hasFailover()
+                            ? outlook.getWhy()
+                            : "it is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
+        }
+        Table ofHosts = new Table().column("NODE").column("COULD BE DRAINED").column("WHY NOT");
+        hosts.forEach(host -> ofHosts.row(
+                host.getName(), answer(host.getDrain(), "yes"), host.getDrain().getWhy()));
+        long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
+        List<String> lines = new ArrayList<>();
+        lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would run again if their host died now");
+        for (Table table : List.of(ofVms, ofHosts)) {
+            if (!table.isEmpty()) {
+                lines.add("");
+                lines.addAll(table.lines(program().printer().colours()));
+            }
+        }
+        lines.addAll(ReplicationView.table(vms, program().printer().colours()));
+        lines.addAll(ReplicationView.findings(vms));
+        lines.addAll(RehearsalView.results(
+                rehearsals, program().surroundings().zone(), program().printer().colours()));
+        lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
+        problems.forEach(problem -> lines.addAll(List.of("", problem)));
+        return lines;
+    }
+
+    private static Table.Cell answer(Outlook outlook, String yes) {
+        return outlook.getPossible() ? new Table.Cell(yes, Colour.GREEN) : new Table.Cell("no", Colour.RED);
+    }
+}

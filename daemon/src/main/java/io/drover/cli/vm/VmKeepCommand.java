@@ -1,0 +1,38 @@
+package io.drover.cli.vm;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.KeepVmRequest;
+import io.drover.proto.v1.KeepVmResponse;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Option;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover vm keep}. */
+@Command(
+        name = "keep",
+        description = {
+            "Chooses between a VM and a restored copy or replica that has taken its place.",
+            "The other copy is neither turned off nor deleted. Turn it off first."
+        })
+final class VmKeepCommand extends WriteCommand {
+    @Parameters(paramLabel = "VM", description = "Name of the VM.")
+    private String name = "";
+
+    @Option(names = "--on", required = true, paramLabel = "NODE", description = "The host of the copy to keep.")
+    private String node = "";
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        return carryOutChange(
+                client,
+                "keep the copy of VM " + name + " on " + node,
+                (stub, context) -> stub.keepVm(KeepVmRequest.newBuilder()
+                        .setContext(context)
+                        .setVm(name)
+                        .setNode(node)
+                        .build()),
+                KeepVmResponse::getEffectsList);
+    }
+}

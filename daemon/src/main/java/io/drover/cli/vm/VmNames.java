@@ -1,0 +1,93 @@
+package io.drover.cli.vm;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.Lookup;
+import io.drover.cli.command.RootCommand;
+import io.drover.cli.shell.CommandException;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.VmId;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.VmStatus;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
+import java.util.regex.Pattern;
+
+/** The VMs that a command line names, one by one or by patterns with * and ?. */
+record VmNames(List<String> given) {
+    /** No VM's name in the cluster has these characters. */
+    private static boolean isPattern(String text) {
+        return text.contains("*") || text.contains("?");
+    }
+
+    boolean hasPattern() {
+        return given.stream().anyMatch(VmNames::isPattern);
+    }
+
+    /** Returns which of the hosts' names are meant, in any case. What is one of them is no pattern. */
+    Predicate<String> among(Set<String> names) {
+        return given.stream()
+                .<Predicate<String>>map(text -> names.contains(text) ? text::equals : matcher(text))
+                .reduce(name -> false, Predicate::or);
+    }
+
+    private static Predicate<String> matcher(String text) {
+        String regex = Pattern.quote(text).replaceAll("\\*+", "\\\\E.*\\\\Q").replace("?", "\\E.\\Q");
+        return Pattern.compile(regex, Pattern.CASE_INSENSITIVE | Pattern.UNICODE_CASE)
+                .asMatchPredicate();
+    }
+
+    /** Acts on the clustered VMs that are meant, one after the other. With several, a refusal does not hold up the rest. */
+    ExitCode each(RootCommand program, ClusterClient client, Function<String, ExitCode> act) {
+        if (given.size() == 1 && !hasPattern()) {
+            String typed = given.get(0);
+            // Only a name that the cluster cannot have needs the status.
+            return act.apply(
+                    VmId.of(typed).value().equals(typed)
+                            ? typed
+                            : Lookup.byNameOnHost(client.status(), typed).orElse(typed));
+        }
+        GetStatusResponse status = client.status();
+        // A mistyped name is found before anything is changed.
+        List<String> names = given.stream()
+                .flatMap(each -> named(status, each).stream())
+                .distinct()
+                .toList();
+        return program.printingOneList(() -> {
+            ExitCode code = ExitCode.DONE;
+            for (String name : names) {
+                ExitCode ended = tryOne(program, name, act);
+                code = code == ExitCode.DONE ? ended : code;
+            }
+            return code;
+        });
+    }
+
+    private static ExitCode tryOne(RootCommand program, String name, Function<String, ExitCode> act) {
+        try {
+            return act.apply(name);
+        } catch (CommandException e) {
+            if (e.code() != ExitCode.REFUSED) {
+                throw e;
+            }
+            program.note(e.text());
+            return e.code();
+        }
+    }
+
+    private static List<String> named(GetStatusResponse status, String text) {
+        if (!isPattern(text) || Lookup.byNameOnHost(status, text).isPresent()) {
+            return List.of(Lookup.vm(status, text).getName());
+        }
+        List<String> names = status.getVmsList().stream()
+                .map(VmStatus::getName)
+                .filter(matcher(text))
+                .toList();
+        if (names.isEmpty()) {
+            throw CommandException.of(
+                    ExitCode.USAGE, "no VM matches '" + text + "'", "", "list them with: drover vm list");
+        }
+        return names;
+    }
+}

@@ -1,0 +1,97 @@
+package io.drover.cli.vm;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.SettingArguments;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.ExitCode;
+import io.drover.model.settings.SettingDefinition;
+import io.drover.model.vm.VmSpec;
+import io.drover.proto.v1.SetVmRequest;
+import io.drover.proto.v1.SetVmResponse;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.IModelTransformer;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+
+/** {@code drover vm set}. */
+@Command(
+        name = "set",
+        description =
+                "Changes the settings of VMs: for each VM all of them, or none. An empty value, 'NAME=', stands for the default.",
+        modelTransformer = VmSetCommand.Help.class)
+final class VmSetCommand extends WriteCommand {
+    @Parameters(
+            index = "0",
+            paramLabel = "VM",
+            description = "Name of the VM, or a pattern with * and ?. More may follow before the settings.")
+    private String name = "";
+
+    @Parameters(
+            index = "1..*",
+            arity = "1..*",
+            paramLabel = "NAME=VALUE",
+            completionCandidates = Completions.class,
+            description = "A setting and its new value.")
+    private List<String> assignments = List.of();
+
+    /** Adds the settings to the help. */
+    static final class Help implements IModelTransformer {
+        @Override
+        public CommandSpec transform(CommandSpec command) {
+            Stream<String> settings = VmSpec.SETTINGS.all().stream()
+                    .map(setting -> setting.name() + ": " + setting.meaning() + "." + byDefault(setting));
+            command.usageMessage()
+                    .description(Stream.concat(Stream.of(command.usageMessage().description()), settings)
+                            .toArray(String[]::new));
+            return command;
+        }
+
+        private static String byDefault(SettingDefinition setting) {
+            return setting.defaultText().isEmpty() ? "" : " Default: " + setting.defaultText() + ".";
+        }
+    }
+
+    /** Shell completions. */
+    static final class Completions implements Iterable<String> {
+        @Override
+        public Iterator<String> iterator() {
+            return VmSpec.SETTINGS.all().stream()
+                    .map(setting -> setting.name() + "=")
+                    .iterator();
+        }
+    }
+
+    @Override
+    protected ExitCode run(ClusterClient client) {
+        // If there is no setting at all, the first word is taken for a mistyped one.
+        int firstSetting = IntStream.range(0, assignments.size())
+                .filter(i -> assignments.get(i).contains("="))
+                .findFirst()
+                .orElse(0);
+        Map<String, String> values = SettingArguments.of(assignments.subList(firstSetting, assignments.size()));
+        List<String> names = Stream.concat(Stream.of(name), assignments.stream().limit(firstSetting))
+                .toList();
+        return new VmNames(names).each(program(), client, vm -> set(client, vm, values));
+    }
+
+    private ExitCode set(ClusterClient client, String vm, Map<String, String> values) {
+        String what = values.entrySet().stream()
+                .map(value -> value.getKey() + "=" + value.getValue())
+                .collect(Collectors.joining(", "));
+        return carryOutChange(
+                client,
+                "set VM " + vm + ": " + what,
+                (stub, context) -> stub.setVm(SetVmRequest.newBuilder()
+                        .setContext(context)
+                        .setVm(vm)
+                        .putAllValues(values)
+                        .build()),
+                SetVmResponse::getEffectsList);
+    }
+}

@@ -1,0 +1,20 @@
+package io.drover.cli.vm;
+
+import io.drover.cli.client.ClusterClient;
+import io.drover.cli.command.WriteCommand;
+import io.drover.cli.shell.ExitCode;
+import java.util.List;
+import picocli.CommandLine.Parameters;
+
+/** A command that acts on VMs, one after the other. */
+abstract class VmsCommand extends WriteCommand {
+    @Parameters(paramLabel = "VM", arity = "1..*", description = "Names of the VMs, or patterns with * and ?.")
+    private List<String> given = List.of();
+
+    abstract ExitCode run(ClusterClient client, String name);
+
+    @Override
+    protected final ExitCode run(ClusterClient client) {
+        return new VmNames(given).each(program(), client, name -> run(client, name));
+    }
+}

@@ -1,0 +1,5 @@
+/** The {@code drover vm} commands. */
+@NullMarked
+package io.drover.cli.vm;
+
+import org.jspecify.annotations.NullMarked;

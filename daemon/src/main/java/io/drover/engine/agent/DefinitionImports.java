@@ -1,0 +1,119 @@
+package io.drover.engine.agent;
+
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Severity;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.VmRecord;
+
+/**
+ * The new owner's side of a takeover: it copies the definition, records the copy, and only then imports it. The record
+ * comes first because an imported VM may merge its disks, which outdates the old definition. {@link Retirements} has the
+ * old host's side.
+ */
+final class DefinitionImports {
+    /** After so many tries, about 15 s, a host that has the definition open is not going to hand it over. */
+    private static final int TRIES_FOR_HAND_OVER = 5;
+
+    private final CoreState core;
+    private final Actions actions;
+
+    DefinitionImports(CoreState core, Actions actions) {
+        this.core = core;
+        this.actions = actions;
+    }
+
+    /** Returns what has to be done before a start, or else that start. */
+    Duty before(Duty start, TrackedVm vm, VmRecord record) {
+        String definition = record.spec().definition();
+        OwnershipState.DefinitionCopy copy = vm.ownership().copy;
+        boolean isCopyOnRecord = copy != null && copy.target().equals(definition);
+        if (vm.guest() != null || !isCopied(definition) || isCopyOnRecord) {
+            return start;
+        }
+        if (copy != null && copy.source().equals(definition)) {
+            return new Duty.Store(
+                    record.withSpec(record.spec().withDefinition(copy.target())),
+                    "has its definition copied to " + copy.target());
+        }
+        boolean awaitsHandOver = !isFailedOver(record) && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
+        boolean mayRename = core.settings.featureLevel() >= FeatureLevel.MOVED_STATE_FILES;
+        return GuestCall.copyDefinition(
+                new DefinitionImport(record.spec(), record.generation(), awaitsHandOver, mayRename));
+    }
+
+    /** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
+    boolean isNeededAfterFailover(TrackedVm vm, VmRecord record) {
+        return vm.guest() == null && isCopied(record.spec().definition()) && isFailedOver(record);
+    }
+
+    private static boolean isFailedOver(VmRecord record) {
+        return record.lastFailover()
+                .filter(failover -> failover.generation() + 1 >= record.generation())
+                .isPresent();
+    }
+
+    private boolean isCopied(String definition) {
+        return core.copiesDefinitions()
+                && Shares.isShared(definition)
+                && DefinitionPath.of(definition).isPresent();
+    }
+
+    /** Notes the result of a takeover, unless the record has changed hands since it was asked for. */
+    void done(TrackedVm vm, DefinitionImport.Result result) {
+        DefinitionImport asked = vm.ownership().requestedImport;
+        if (asked == null) {
+            return;
+        }
+        vm.ownership().copy = new OwnershipState.DefinitionCopy(asked.vm().definition(), result.definition());
+        if (!result.whyInPlace().isEmpty() && !vm.startWait.isWaiting()) {
+            core.tell(
+                    Severity.WARNING,
+                    EventKind.VM,
+                    vm.id,
+                    "is imported in place on " + core.self + ", so its former host may not be able to take it again: "
+                            + result.whyInPlace());
+        }
+    }
+
+    /** Has a running VM's definition moved away from another host's registration of it, unless it is only watched. */
+    void separate(TrackedVm vm) {
+        Repetition tries = vm.ownership().separations;
+        if (isSettledHere(vm) && !vm.seenRecord().record().spec().isWatched() && !core.now.isBefore(tries.dueAt())) {
+            tries.tried(core.now);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.SEPARATE));
+        }
+    }
+
+    /** Has the leftovers of a running VM cleared away now and then. Called at least every ten seconds. */
+    void tidy(TrackedVm vm) {
+        Repetition rounds = vm.ownership().tidying;
+        if (!core.now.isBefore(rounds.dueAt()) && isSettledHere(vm)) {
+            rounds.tried(core.now);
+            actions.call(vm, GuestCall.of(GuestCall.Kind.TIDY));
+        }
+    }
+
+    /** Returns whether the VM runs here from the definition on record, and nobody is busy with it. */
+    private boolean isSettledHere(TrackedVm vm) {
+        SeenVm seen = vm.record();
+        GuestStatus guest = vm.guest();
+        return seen != null
+                && guest != null
+                && core.copiesDefinitions()
+                && core.lease.mayBegin()
+                && core.lease.isFresh(vm.known.request())
+                && core.isPlacedHere(seen)
+                && guest.state() == GuestState.RUNNING
+                && guest.busyWith().isEmpty()
+                && guest.definition().equalsIgnoreCase(seen.record().spec().definition())
+                && isCopied(guest.definition())
+                && seen.record().storageMove().isEmpty()
+                && !vm.hasSession
+                && !vm.pending.isBusy();
+    }
+}

@@ -1,0 +1,49 @@
+package io.drover.engine.agent;
+
+import io.drover.model.BackOff;
+import io.drover.model.vm.DefinitionImport;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What a node has noticed since the VM last changed owners. These facts are independent, and end together. */
+final class OwnershipState {
+    /** The paths of a copied definition. They are equal if the source itself is to be imported. */
+    record DefinitionCopy(String source, String target) {}
+
+    /** The VM's current problem on this node, for people; empty if it has none. */
+    String trouble = "";
+
+    /** The takeover that was asked for last; null if none was. */
+    @Nullable
+    DefinitionImport requestedImport;
+
+    /** The copy that the next start may import once the record names it; null if that start must make one first. */
+    @Nullable
+    DefinitionCopy copy;
+
+    final ClosingAttempts closing = new ClosingAttempts();
+
+    final StartRetry startRetry = new StartRetry();
+
+    /** The definition on record when it was last searched for; empty if it never was. */
+    String searchedDefinition = "";
+
+    /** The definition that exists instead of that one; empty if the search found no other. */
+    String foundDefinition = "";
+
+    final Repetition searches = new Repetition(new BackOff(Duration.ofSeconds(5), Duration.ofSeconds(30)));
+    final Repetition separations = new Repetition(new BackOff(Duration.ofMinutes(1), Duration.ofHours(6)));
+    final Repetition tidying = new Repetition(new BackOff(Duration.ofSeconds(20), Duration.ofHours(6)));
+
+    /** When the guest was restarted without a record of its crash. */
+    final List<Instant> unrecordedRestarts = new ArrayList<>();
+
+    /** A paused guest has been resumed once, so that it could shut down. */
+    boolean isResumedToShutDown;
+
+    /** The guest has been registered here, so the registration is not stale. */
+    boolean isRegisteredAnew;
+}

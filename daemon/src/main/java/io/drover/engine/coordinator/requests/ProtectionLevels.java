@@ -1,0 +1,82 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.problem.Obstacles;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.text.Words;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
+import java.util.Optional;
+
+/** Decides which degree of care a VM may get, and what a request may do to it under that degree. */
+final class ProtectionLevels {
+    private ProtectionLevels() {}
+
+    /**
+     * Returns a VM as it is first recorded. One that its host has described begins without a lease, so that it needs
+     * no word from its node. The node then puts it under its lease and says so in the record.
+     */
+    static VmSpec added(ClusterView view, VmSpec vm) {
+        return view.settings().featureLevel() < FeatureLevel.CARE
+                ? vm.withTraits(VmTraits.UNKNOWN).withUnleased(false)
+                : vm.withUnleased(!vm.isProtected() || vm.traits().isKnown()).withLeaseSuspended(false);
+    }
+
+    /** Returns a VM whose settings have changed. A lower degree takes effect at once, a higher one by its owner. */
+    static VmSpec changed(VmSpec vm) {
+        return vm.withUnleased(vm.isUnleased() || !vm.isProtected()).withLeaseSuspended(vm.isFreedByPowerOff());
+    }
+
+    /** Returns why the cluster cannot store a VM's degree. */
+    static Optional<Verdict> unlessStorable(ClusterView view, String what, VmSpec vm) {
+        return view.settings().featureLevel() >= FeatureLevel.CARE || vm.care() == ProtectionLevel.PROTECTED
+                ? Optional.empty()
+                : Optional.of(Verdicts.refused(
+                        RefusalCode.FEATURE_LEVEL,
+                        what,
+                        "older versions of Drover would protect it all the same, and the cluster still admits them",
+                        "once all nodes run this version: drover upgrade commit"));
+    }
+
+    /** Returns why a VM cannot change to the degree that is asked for. */
+    static Optional<Verdict> refusal(ClusterView view, VmRecord vm, VmSpec next) {
+        if (next.care() == vm.spec().care()) {
+            return Optional.empty();
+        }
+        String what = "VM '" + vm.id() + "' is not changed";
+        if (next.degree() != next.care()) {
+            MobilityLimit mobilityLimit = next.traits().pin().orElseThrow();
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "it can only be " + Words.of(next.degree()) + ", because " + mobilityLimit.text(),
+                    mobilityLimit == MobilityLimit.ROLE
+                            ? "remove it from Drover, and add it with --take-over"
+                            : "change that in Hyper-V first"));
+        }
+        return new Round(view)
+                .operationOn(vm.id())
+                .filter(unused -> next.isWatched())
+                .map(busy -> Verdicts.refused(
+                        what, "operation " + busy.id() + " is working on it", "drover op watch " + busy.id()))
+                .or(() -> unlessStorable(view, what, next));
+    }
+
+    /** Refuses to touch a VM that is only watched. */
+    static Optional<Verdict> unlessCaredFor(String what, VmSpec vm) {
+        if (!vm.isWatched()) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                vm.traits().mobilityLimits().contains(MobilityLimit.ROLE)
+                        ? Verdicts.refused(what, MobilityLimit.ROLE.text(), "use Failover Cluster Manager")
+                        : Verdicts.refused(
+                                what,
+                                Obstacles.watched(vm.id()).why(),
+                                "drover vm set " + vm.id().argument() + " care=moved"));
+    }
+}

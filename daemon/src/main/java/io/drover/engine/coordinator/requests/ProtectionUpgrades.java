@@ -1,0 +1,52 @@
+package io.drover.engine.coordinator.requests;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HostSuitability;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+
+/** Protects a VM that was added with less care only because it could have no more, as soon as it can. */
+public final class ProtectionUpgrades {
+    private ProtectionUpgrades() {}
+
+    public static void advance(Round round) {
+        for (VmRecord vm : round.vms().unsettled()) {
+            if (vm.spec().isCareProvisional()
+                    && vm.spec().traits().pin().isEmpty()
+                    && !(vm.phase() instanceof Phase.Migrating)) {
+                round.view().nodes().values().stream()
+                        .filter(host -> couldStart(host, vm, round.view()))
+                        .findFirst()
+                        .ifPresent(host -> raise(round, vm, host));
+            }
+        }
+    }
+
+    /** A protected VM is paused with its lease, so it takes another host that is known to lack nothing. */
+    private static boolean couldStart(NodeView host, VmRecord vm, ClusterView view) {
+        VmSpec spec = vm.spec();
+        return vm.phase().node().filter(own -> !own.equals(host.id())).isPresent()
+                && NodeStates.closed(host, view).isEmpty()
+                && spec.mayRunOn(host.id())
+                && HostSuitability.lack(host.report().orElseThrow(), spec).isEmpty()
+                && host.abilities().doubtAsTarget(spec).isEmpty();
+    }
+
+    private static void raise(Round round, VmRecord vm, NodeView host) {
+        round.put(
+                vm.withSpec(vm.spec().withCare(ProtectionLevel.PROTECTED).withCareProvisional(false)),
+                Reason.of(
+                        Severity.INFO,
+                        EventKind.VM_SETTINGS_CHANGED,
+                        vm.id(),
+                        "has care=protected from now on, because " + host.id() + " could start it"));
+    }
+}

@@ -1,0 +1,87 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
+import io.drover.model.vm.VmRecord;
+import java.util.Optional;
+
+/** Says whether a VM that is off is to be started, wherever that may be. */
+public final class StartPolicy {
+    private StartPolicy() {}
+
+    /** Returns whether an operator, a move or a rolling update has requested the start, so no automatic decision is needed. */
+    static boolean isAskedFor(Round round, VmId vm) {
+        return round.operationOn(vm)
+                        .filter(operation -> operation.kind() != OperationKind.STOP)
+                        .isPresent()
+                || round.vm(vm)
+                        .filter(record -> ShutdownRules.isShutDownByUpdate(round.view(), record))
+                        .isPresent();
+    }
+
+    /** Returns whether the VM starts automatically as soon as there is room. */
+    public static boolean startsByItself(Round round, VmRecord vm) {
+        return vm.desired() == DesiredState.RUNNING
+                && !vm.failed()
+                && withheld(vm).isEmpty()
+                && (vm.spec().priority() != Priority.NO_AUTO_START || isAskedFor(round, vm.id()));
+    }
+
+    /** Returns whether the VM has no host, and starts automatically as soon as one has room. */
+    public static boolean waitsForHost(Round round, VmRecord vm) {
+        return vm.phase() instanceof Phase.Stopped && startsByItself(round, vm);
+    }
+
+    /** Returns why the cluster must not start a VM that should run. The reason begins with {@code waiting}. */
+    static Optional<String> withheld(VmRecord vm) {
+        if (vm.isBlockedByCopy()) {
+            return Optional.of(WaitReasons.forChoice(vm));
+        }
+        if (vm.has(OutsideAct.Kind.TAKEN_AWAY)) {
+            return Optional.of("waiting to be found: somebody has moved or removed it from "
+                    + vm.outsideAct().orElseThrow().node()
+                    + (vm.spec().isWatched()
+                            ? ""
+                            : "; if it runs nowhere: drover vm start " + vm.id().argument()));
+        }
+        return vm.spec().isWatched()
+                ? Optional.of("waiting for somebody to start it: it is only watched")
+                : Optional.empty();
+    }
+
+    /** Returns the host on which a VM is being restarted, while that host accepts VMs. */
+    public static Optional<NodeId> restartHost(Round round, VmRecord vm) {
+        return round.operationOn(vm.id())
+                .filter(Operation::isRestart)
+                .flatMap(operation -> operation.step(vm.id()))
+                .filter(step -> step.state() == StepState.RUNNING)
+                .flatMap(OperationStep::target)
+                .filter(host -> round.view()
+                        .node(host)
+                        .filter(known -> NodeStates.closed(known, round.view()).isEmpty())
+                        .isPresent());
+    }
+
+    /** Returns the only node on which a VM may start. One that is not protected goes elsewhere only on request. */
+    static Optional<NodeId> onlyHost(Round round, VmRecord vm) {
+        boolean isSentAway = round.operationOn(vm.id())
+                .filter(operation -> !operation.isAutomatic() && !operation.isRestart())
+                .flatMap(operation -> operation.step(vm.id()))
+                .filter(step -> step.kind() != MoveKind.LIVE)
+                .isPresent();
+        return vm.spec().isProtected() || isSentAway
+                ? Optional.empty()
+                : vm.phase().node();
+    }
+}

@@ -1,0 +1,144 @@
+package io.drover.engine.maintenance;
+
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.Cause;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a maintenance run sees of its cluster.  */
+public sealed interface ClusterSnapshot {
+    /** No agent answers. */
+    record Unseen(String why) implements ClusterSnapshot {}
+
+    /**
+     * An agent has answered. Without a coordinator, it tells what it knew last.
+     *
+     * @param run the stored progress
+     * @param withoutStorage the hosts that have lost a share
+     */
+    record Seen(
+            boolean hasCoordinator,
+            boolean isArmed,
+            boolean isStopped,
+            Maintenance run,
+            Quorum quorum,
+            List<Node> nodes,
+            List<Vm> vms,
+            Set<NodeId> withoutStorage)
+            implements ClusterSnapshot {
+        public Seen {
+            nodes = List.copyOf(nodes);
+            vms = List.copyOf(vms);
+            withoutStorage = Set.copyOf(withoutStorage);
+        }
+
+        /** Returns the hosts that a new run may work on. */
+        public List<NodeId> hostsInService() {
+            return nodes.stream()
+                    .filter(node -> !node.isWitness() && node.state() == NodeState.UP)
+                    .map(Node::id)
+                    .toList();
+        }
+
+        /** A node that was removed counts as down. */
+        Node node(NodeId id) {
+            return nodes.stream()
+                    .filter(node -> node.id().equals(id))
+                    .findFirst()
+                    .orElseGet(() -> new Node(
+                            id,
+                            false,
+                            NodeState.DOWN,
+                            0,
+                            false,
+                            false,
+                            "",
+                            Optional.empty(),
+                            Optional.empty(),
+                            Optional.empty(),
+                            List.of()));
+        }
+    }
+
+    /**
+     * The voters.
+     *
+     * @param spare how many more may fail; negative without a majority
+     * @param text for people
+     */
+    record Quorum(int voters, Set<NodeId> alive, int spare, String text) {
+        public Quorum {
+            alive = Set.copyOf(alive);
+        }
+    }
+
+    /**
+     * A node.
+     *
+     * @param isFit whether it holds its lease, and is neither closed nor in critical health
+     * @param hasCriticalProbe also true if that does not close the host, as when most hosts fail the same probe
+     * @param message for people; may be empty
+     * @param pause present if an administrator or a rolling update has paused it
+     * @param update empty unless the coordinator knows that a rolling update has drained it
+     * @param failback the running operation that moves its VMs back
+     * @param otherVms the VMs that run there and are not in the cluster
+     */
+    record Node(
+            NodeId id,
+            boolean isWitness,
+            NodeState state,
+            long incarnation,
+            boolean isFit,
+            boolean hasCriticalProbe,
+            String message,
+            Optional<Pause> pause,
+            Optional<Update> update,
+            Optional<OperationId> failback,
+            List<String> otherVms) {
+        public Node {
+            otherVms = List.copyOf(otherVms);
+        }
+    }
+
+    /**
+     * Who took a node out of service, and with which drain. The texts may be empty.
+     *
+     * @param immovable the drain's option; empty if the status no longer lists the drain
+     * @param outcome the drain's last message
+     */
+    record Pause(
+            OperationId drain,
+            DrainStatus status,
+            Optional<Immovable> immovable,
+            String outcome,
+            String actor,
+            String reason) {}
+
+    /**
+     * What the coordinator knows about a node that a rolling update has drained.
+     *
+     * @param ownsPause false if an administrator has drained or resumed the node since
+     * @param blockingVms the VMs that keep it from being rebooted
+     * @param hasRebooted empty unless a reboot was ordered and the host's boot id is known
+     */
+    record Update(boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted) {
+        public Update {
+            blockingVms = List.copyOf(blockingVms);
+        }
+    }
+
+    /**
+     * A clustered VM.
+     *
+     * @param watchedOn its node, if the cluster only watches it
+     * @param isMobile whether nothing about the VM itself keeps it on its host
+     * @param isPinned whether its settings rule out every live migration
+     */
+    record Vm(String name, Optional<NodeId> watchedOn, boolean isMobile, boolean isPinned, Cause cause) {}
+}

@@ -1,0 +1,48 @@
+package io.drover.hyperv.failover;
+
+import io.drover.hyperv.files.MountedShares;
+import io.drover.hyperv.files.ShareFiles;
+import io.drover.hyperv.guests.KnownRegistrations;
+import io.drover.hypervisor.Mounts;
+import io.drover.model.vm.VmSpec;
+import java.nio.file.Path;
+import java.time.InstantSource;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.function.Function;
+
+/**
+ * What takeovers need besides the host.
+ *
+ * @param rehearsed what is known of this host with a VM's share
+ */
+public record FailoverParts(
+        Mounts mounts,
+        ShareFiles files,
+        KnownRegistrations known,
+        Function<VmSpec, Rehearsed> rehearsed,
+        InstantSource clock) {
+    private static final int TAG_LENGTH = 6;
+
+    /**
+     * Returns the parts of an agent.
+     *
+     * @param dataFolder empty to remember nothing
+     */
+    public static FailoverParts of(Mounts mounts, Optional<Path> dataFolder) {
+        InstantSource clock = InstantSource.system();
+        KnownRegistrations known =
+                new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
+        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.NEVER, clock);
+    }
+
+    /** Returns the file operations on these shares, with random folder names. */
+    public FailoverFiles failoverFiles() {
+        return new FailoverFiles(
+                files, clock, () -> UUID.randomUUID().toString().substring(0, TAG_LENGTH));
+    }
+
+    public FailoverParts with(Function<VmSpec, Rehearsed> results) {
+        return new FailoverParts(mounts, files, known, results, clock);
+    }
+}

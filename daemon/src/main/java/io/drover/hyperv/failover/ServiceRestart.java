@@ -1,0 +1,93 @@
+package io.drover.hyperv.failover;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.host.VmmsService;
+import io.drover.model.vm.DefinitionPath;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BooleanSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Renames the earlier definitions that this host itself keeps open, by restarting its management service. A rehearsed host
+ * removes a registration with checkpoints only once its files are gone. Thread-safe.
+ */
+public final class ServiceRestart {
+    private static final Logger LOG = LoggerFactory.getLogger(ServiceRestart.class);
+    private static final Duration CHANGE = Duration.ofMinutes(1);
+
+    /** A restart that has not helped will not help soon. */
+    private static final Duration REST = Duration.ofMinutes(2);
+
+    private final VmmsService service;
+    private final Inventory inventory;
+    private final FailoverParts parts;
+    private final ReentrantLock restarting = new ReentrantLock();
+    private Instant nextAt = Instant.MIN;
+
+    public ServiceRestart(HostCalls calls, Inventory inventory, FailoverParts parts) {
+        this.service = new VmmsService(calls);
+        this.inventory = inventory;
+        this.parts = parts;
+    }
+
+    /** Does nothing unless the host is idle: a guest could not be paused meanwhile, and a job would be lost. */
+    void renameHeldDefinitions() throws IOException {
+        restarting.lock();
+        try {
+            List<SystemFacts> all = inventory.systems();
+            boolean isIdle = all.stream()
+                    .noneMatch(vm ->
+                            vm.hasMemory() || vm.isPassing() || !vm.busyWith().isEmpty());
+            if (isIdle && !parts.clock().instant().isBefore(nextAt)) {
+                nextAt = parts.clock().instant().plus(REST);
+                renameWithoutService(all);
+            }
+        } finally {
+            restarting.unlock();
+        }
+    }
+
+    private void renameWithoutService(List<SystemFacts> all) throws IOException {
+        LOG.info("the service vmms is restarted, so that it lets go of the definitions of stale registrations");
+        parts.known().serviceMayBeStopped(true);
+        try {
+            if (service.askToStop() == HostCalls.DONE) {
+                await("stopping the service vmms", service::isStopped);
+                for (SystemFacts vm : all) {
+                    DefinitionPath.of(parts.known().definitionOf(vm.guid()))
+                            .ifPresent(parts.failoverFiles()::renameIfReplaced);
+                }
+            }
+        } finally {
+            await("starting the service vmms", service::start);
+            parts.known().serviceMayBeStopped(false);
+        }
+    }
+
+    private static void await(String what, BooleanSupplier condition) {
+        long end = System.nanoTime() + CHANGE.toNanos();
+        while (!condition.getAsBoolean()) {
+            HostCalls.pause(what, end);
+        }
+    }
+
+    /** Starts the service if a restart has been cut short, also by an earlier process. Otherwise it makes no call. */
+    public void finish() {
+        if (parts.known().mayServiceBeStopped() && restarting.tryLock()) {
+            try {
+                parts.known().serviceMayBeStopped(!service.start());
+            } catch (IOException e) {
+                LOG.warn("that the service vmms runs cannot be noted: {}", e.toString());
+            } finally {
+                restarting.unlock();
+            }
+        }
+    }
+}

@@ -1,0 +1,24 @@
+package io.drover.model.maintenance;
+
+import io.drover.model.NodeId;
+
+/** What a drain does with a VM that cannot leave its node. */
+public enum Immovable {
+    /** It runs on, and the drain fails. */
+    FAIL,
+    /** It runs on, and the drain completes. */
+    RUN,
+    /** It is saved, and restored when the node is resumed. */
+    SAVE,
+    /** It is shut down, and started when the node is resumed. */
+    SHUT_DOWN;
+
+    /** Returns what happens to such a VM, worded to follow its name. */
+    public String outcome(NodeId node) {
+        return switch (this) {
+            case FAIL, RUN -> "runs on";
+            case SAVE -> "is saved until " + node + " is resumed";
+            case SHUT_DOWN -> "is shut down until " + node + " is resumed";
+        };
+    }
+}

@@ -1,0 +1,5 @@
+/** A node's record, health and lease. */
+@NullMarked
+package io.drover.model.node;
+
+import org.jspecify.annotations.NullMarked;

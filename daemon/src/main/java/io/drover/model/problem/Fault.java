@@ -1,0 +1,72 @@
+package io.drover.model.problem;
+
+import io.drover.model.Labelled;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * One problem of a status, or one piece of its news. {@link FaultCatalog} makes them.
+ *
+ * @param subject the node, VM, share, rule or record; empty for the whole cluster
+ * @param nodes the nodes that it affects besides its subject; for a VM, its host, and the one that it went down with
+ * @param vms the VMs that it affects besides its subject
+ * @param text one sentence, which may change while the fault lasts; only people read it
+ */
+public record Fault(
+        FaultKind kind,
+        String subject,
+        Cause cause,
+        List<NodeId> nodes,
+        List<VmId> vms,
+        FaultRemedy remedy,
+        String text) {
+    private static final int LINE_MAX = 500;
+    private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
+
+    public Fault {
+        subject = line(subject);
+        nodes = List.copyOf(nodes);
+        vms = List.copyOf(vms);
+    }
+
+    /** Creates a fault with the usual remedy of its kind. */
+    public static Fault of(FaultKind kind, Object subject, String text) {
+        return new Fault(kind, subject.toString(), Cause.NONE, List.of(), List.of(), kind.usualRemedy(), text);
+    }
+
+    /** Creates a fault from the label of its kind. An unknown label joins the subject, so that such faults stay apart. */
+    public static Fault labelled(String kind, String subject, String text) {
+        return Labelled.find(FaultKind.class, kind)
+                .map(known -> of(known, subject, text))
+                .orElseGet(() -> of(FaultKind.OTHER, kind + "/" + subject, text));
+    }
+
+    public Fault because(Cause cause) {
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+    }
+
+    public Fault affecting(List<NodeId> nodes, List<VmId> vms) {
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+    }
+
+    public Fault withRemedy(FaultRemedy remedy) {
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+    }
+
+    /** Identifies the fault for as long as it lasts. Has no control characters. */
+    public String key() {
+        return kind.label() + "/" + subject;
+    }
+
+    /** Returns the text as one line of at most 500 characters. */
+    public String line() {
+        return line(text);
+    }
+
+    private static String line(String text) {
+        return CONTROL.matcher(text.substring(0, Math.min(LINE_MAX, text.length())))
+                .replaceAll(" ");
+    }
+}

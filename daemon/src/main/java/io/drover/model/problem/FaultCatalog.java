@@ -1,0 +1,416 @@
+package io.drover.model.problem;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
+import io.drover.model.node.VoterPath;
+import io.drover.model.operation.Operation;
+import io.drover.model.settings.AffinityRule;
+import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.settings.ForcedQuorum;
+import io.drover.model.text.DurationText;
+import io.drover.model.text.Summaries;
+import io.drover.model.text.Words;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmState;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * Makes each problem of a status from its facts, and words it and its remedy. Any sentence here may be reworded. Clients
+ * up to release 0.3.0 would then no longer know the kind of that problem. Pure.
+ */
+public final class FaultCatalog {
+    /** Advice, which the commands also give before a cluster of two is relied on. */
+    public static final String NO_WITNESS = "two hosts cannot tell a dead host from a broken cable: if one fails, the"
+            + " other may pause its own protected VMs and start none. Add a witness on any third machine:"
+            + " drover node token NAME";
+
+    static final String CHECK_STORAGE = "check the file server, and the hosts' way to it";
+    static final String GRANT_ACCESS = "give the agents' account full control of the share and of its folders";
+
+    private FaultCatalog() {}
+
+    public static Fault noCoordinator() {
+        return Fault.of(
+                FaultKind.NO_COORDINATOR,
+                "",
+                "there is no coordinator: this is what is stored, nothing is decided now");
+    }
+
+    /** The answering node cannot become the coordinator, because it joins only once its hypervisor answers. */
+    public static Fault waitsForHypervisor(NodeId self, String why) {
+        String text = "there is no coordinator, and " + self + " cannot join until its hypervisor answers: " + why;
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text).withRemedy(FaultRemedy.CHECK_HYPERVISOR);
+    }
+
+    public static Fault coordinatorSilent() {
+        return Fault.of(FaultKind.NO_COORDINATOR, "", "there is no coordinator that answers");
+    }
+
+    /** The records could not be read for a status. */
+    public static Fault recordsUnread(String why) {
+        String text = "the coordination service does not answer (" + why
+                + "): VMs that run keep running, nothing is decided, and what is shown may be old";
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text).because(Cause.NO_ZOOKEEPER);
+    }
+
+    /** Takes the hosts whose ZooKeeper servers do not answer, and those whose servers have lost data. */
+    public static Fault noServerMajority(List<String> silent, List<String> damaged) {
+        List<String> reasons = new ArrayList<>();
+        if (!silent.isEmpty()) {
+            reasons.add("no ZooKeeper server answers on " + String.join(", ", silent));
+        }
+        if (!damaged.isEmpty()) {
+            reasons.add("ZooKeeper's data is damaged on " + String.join(", ", damaged));
+        }
+        return recordsUnread(String.join("; ", reasons));
+    }
+
+    /** The node that sends notifications does not reach ZooKeeper. */
+    public static Fault cutOff(NodeId self) {
+        String text = "the coordination service does not answer " + self
+                + ": the cluster has lost its quorum, or this node is cut off";
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text).because(Cause.NO_ZOOKEEPER);
+    }
+
+    /** Stands for the problems that a page of a status leaves out. */
+    public static Fault more(int count) {
+        return Fault.of(FaultKind.OTHER, "", "and " + count + " more problems").because(Cause.TOO_MANY);
+    }
+
+    /** Takes how many more voters may fail, which is negative without a quorum, and the quorum's own summary. */
+    public static Fault weakQuorum(int spare, List<NodeId> silent, String summary) {
+        return Fault.of(spare < 0 ? FaultKind.NO_QUORUM : FaultKind.QUORUM_AT_RISK, "", summary)
+                .affecting(silent, List.of());
+    }
+
+    public static Fault quorumForced(ForcedQuorum forced) {
+        String text = "the quorum is " + forced.reason()
+                + "; start the missing hosts only where they can reach this one, or remove them";
+        return Fault.of(FaultKind.QUORUM_FORCED, "", text).because(Cause.REQUESTED);
+    }
+
+    public static Fault replicationFailing(VmId vm, String why, String remedy) {
+        return Fault.of(
+                FaultKind.REPLICATION_FAILING,
+                vm,
+                "the replica of " + vm + " is not kept current: " + why + "; " + remedy);
+    }
+
+    public static Fault replicationUnknown(VmId vm, String why, String remedy) {
+        return Fault.of(
+                FaultKind.REPLICATION_UNKNOWN,
+                vm,
+                "the replication of " + vm + " cannot be checked: " + why + "; " + remedy);
+    }
+
+    public static Fault clusterStopped(Operation stop) {
+        String text = "the cluster is stopped by " + stop.actor() + bracketed(stop.reason())
+                + "; its VMs start when the hosts have restarted, or with: drover cluster start";
+        return Fault.of(FaultKind.CLUSTER_STOPPED, "", text).because(Cause.REQUESTED);
+    }
+
+    public static Fault disarmed(FailoverPolicy policy) {
+        String until = policy.armedAgainAt()
+                .map(at -> " until " + at.truncatedTo(ChronoUnit.SECONDS))
+                .orElse("");
+        String text = "the cluster is disarmed" + until + bracketed(policy.disarmReason())
+                + ": automatic fencing, starts and moves are off";
+        Fault fault = Fault.of(FaultKind.DISARMED, "", text);
+        return policy.mode() == FailoverPolicy.Mode.SAFE_MODE
+                ? fault.because(Cause.SAFE_MODE).withRemedy(FaultRemedy.RESTORE)
+                : fault.because(Cause.REQUESTED);
+    }
+
+    public static Fault fencingOnHold(List<NodeId> suspects, String why) {
+        return Fault.of(FaultKind.FENCING_ON_HOLD, "", "fencing is on hold: " + why)
+                .affecting(suspects, List.of());
+    }
+
+    public static Fault unreadable(String path, String why) {
+        String text = path + " is left alone, because the coordinator cannot read it (" + why
+                + "); update Drover on all nodes";
+        return Fault.of(FaultKind.UNREADABLE_RECORD, path, text);
+    }
+
+    public static Fault clockSkew(NodeId node, Duration ahead) {
+        Duration rounded = Duration.ofSeconds(ahead.abs().plusMillis(500).toSeconds());
+        String text = "the clock of node " + node + " is " + DurationText.format(rounded)
+                + (ahead.isNegative() ? " behind" : " ahead of")
+                + " that of most voters: set it, and start the agent there again";
+        return Fault.of(FaultKind.CLOCK_SKEW, node, text);
+    }
+
+    public static Fault tooOld(NodeId node) {
+        return Fault.of(
+                FaultKind.NODE_TOO_OLD,
+                node,
+                "node " + node + " is too old for the cluster's feature level: upgrade it");
+    }
+
+    public static Fault pathBroken(NodeId from, VoterPath path) {
+        // Metrics have this as the subject, so it is a name and keeps its form.
+        String way = String.join(" ", from.value(), "to", path.voter().value(), "at", path.address());
+        return Fault.of(FaultKind.PATH_BROKEN, way, "the way from " + way + " is broken: lease renewals get no answer")
+                .affecting(List.of(from, path.voter()), List.of());
+    }
+
+    public static Fault noColdStart(List<VmId> controllers) {
+        String text =
+                "no VM would start after a power failure: the agents need a domain controller, and all are VMs of this cluster ("
+                        + controllers.stream().map(VmId::value).collect(Collectors.joining(", "))
+                        + "); take one out and let Hyper-V start it, or log in by certificate";
+        return Fault.of(FaultKind.NO_COLD_START, "", text)
+                .because(Cause.DEPENDENCY)
+                .affecting(List.of(), controllers);
+    }
+
+    public static Fault noSpareRoom(String why) {
+        return Fault.of(FaultKind.NO_SPARE_ROOM, "", "the spare room is gone: " + why + "; see: drover capacity")
+                .because(Cause.NO_CAPACITY);
+    }
+
+    public static Fault ruleBroken(AffinityRule rule, String where, String why) {
+        String text = "rule " + rule.name() + " does not hold: " + where + (why.isEmpty() ? "" : "; " + why);
+        return Fault.of(FaultKind.RULE_BROKEN, rule.name(), text).affecting(List.of(), List.copyOf(rule.vms()));
+    }
+
+    public static Fault storageLost(String share, List<NodeId> nodes, List<VmId> vms, boolean isReachedByOthers) {
+        String who = isReachedByOthers || nodes.size() == 1
+                ? Summaries.names(nodes)
+                : "any host; no VM is moved, and the guests keep their memory";
+        return Fault.of(FaultKind.STORAGE_LOST, share, "storage " + share + " is not reached by " + who)
+                .affecting(nodes, vms);
+    }
+
+    public static Fault storageUnknown(String share, List<NodeId> nodes, boolean isDenied) {
+        String text = "storage " + share + " cannot be checked by " + Summaries.names(nodes)
+                + (isDenied ? ": access is denied" : ": the checks fail") + ", so VMs may not start there";
+        Fault fault = Fault.of(FaultKind.STORAGE_UNKNOWN, share, text).affecting(nodes, List.of());
+        return isDenied ? fault.withRemedy(FaultRemedy.GRANT_ACCESS) : fault;
+    }
+
+    public static Fault fencingDevice(NodeId node, String trouble, NodeId asker) {
+        return Fault.of(
+                FaultKind.FENCING_DEVICE,
+                node,
+                "the fencing device of node " + node + " " + trouble + " (asked by " + asker + ")");
+    }
+
+    public static Fault windowsClusterSilent(NodeId node, String trouble) {
+        return windowsCluster(node, "does not answer: " + trouble);
+    }
+
+    public static Fault windowsNodePaused(NodeId node, String cmdlet) {
+        return windowsCluster(node, "has not resumed it; run: " + cmdlet);
+    }
+
+    private static Fault windowsCluster(NodeId node, String what) {
+        return Fault.of(FaultKind.WINDOWS_CLUSTER, node, "the Windows cluster of node " + node + " " + what);
+    }
+
+    public static Fault nodeAway(NodeRecord node, boolean isDrained) {
+        String text =
+                "node " + node.id() + (isDrained ? " is away after its drain" : " is away") + bracketed(node.reason());
+        return Fault.of(FaultKind.NODE_AWAY, node.id(), text).because(Cause.REQUESTED);
+    }
+
+    /** A node that is down, quarantined or unhealthy, or whose drain has failed. */
+    public static Fault ofNode(FaultKind kind, NodeId node, NodeState state, String message) {
+        return Fault.of(kind, node, "node " + node + " is " + Words.of(state) + explained(message));
+    }
+
+    /** A VM that is down, unmonitored or paused. */
+    public static Fault ofVm(FaultKind kind, VmId vm, VmState state, String message) {
+        return Fault.of(kind, vm, "VM " + vm + " is " + Words.of(state) + explained(message));
+    }
+
+    public static Fault vmKept(VmId vm, NodeId host) {
+        String text = "VM " + vm + " waits for its host; to bring it back: drover node resume " + host;
+        return Fault.of(FaultKind.VM_KEPT, vm, text).because(Cause.HOST_OUT_OF_SERVICE);
+    }
+
+    public static Fault vmUnprotected(VmSpec vm) {
+        String text = "VM " + vm.id() + " is not protected: "
+                + vm.traits().pin().map(MobilityLimit::text).orElse("") + "; to accept that: drover vm set "
+                + vm.id().argument() + " care=" + Words.of(vm.degree());
+        return Fault.of(FaultKind.VM_UNPROTECTED, vm.id(), text);
+    }
+
+    public static Fault vmSilent(VmSpec vm, String message, Optional<String> whyNotReset) {
+        String next = whyNotReset
+                .map(why -> "it is not reset, because " + why)
+                .orElse("it is reset after " + DurationText.format(vm.resetAfter()));
+        return vmHung(vm.id(), Cause.NO_HEARTBEAT, "silent: " + orUnanswered(message) + "; " + next);
+    }
+
+    public static Fault vmStalled(VmId vm, String message) {
+        return vmHung(vm, Cause.DISKS_STALLED, "stalled: " + orUnanswered(message));
+    }
+
+    public static Fault vmStuckInStart(VmId vm, String message) {
+        return vmHung(vm, Cause.SLOW_START, "stalled: its start does not end" + explained(message));
+    }
+
+    private static Fault vmHung(VmId vm, Cause cause, String how) {
+        return Fault.of(FaultKind.VM_HUNG, vm, "VM " + vm + " is " + how).because(cause);
+    }
+
+    public static Fault vmUnsafe(VmId vm, String why) {
+        return Fault.of(FaultKind.VM_UNSAFE, vm, "VM " + vm + " could not fail over: " + why)
+                .because(Cause.NO_CAPACITY);
+    }
+
+    /** Takes what keeps the registration from being removed. */
+    public static Fault conflictingCopy(VmRecord vm) {
+        return ofCopies(
+                vm,
+                vm.blockingHosts(),
+                "a conflicting copy",
+                "which may have newer data; Drover starts neither, and turns neither off");
+    }
+
+    public static Fault rejectedCopyRuns(VmRecord vm, List<NodeId> hosts) {
+        return ofCopies(vm, hosts, "a rejected copy", "which is running; turn that copy off in Hyper-V")
+                .withRemedy(FaultRemedy.NONE);
+    }
+
+    private static Fault ofCopies(VmRecord vm, List<NodeId> hosts, String what, String detail) {
+        String text =
+                "VM " + vm.id() + vm.phase().node().map(node -> " on " + node).orElse("") + " has " + what + " on "
+                        + Summaries.names(hosts) + ", " + detail;
+        return Fault.of(FaultKind.CONFLICTING_COPY, vm.id(), text)
+                .affecting(
+                        Stream.concat(vm.phase().node().stream(), hosts.stream())
+                                .distinct()
+                                .toList(),
+                        List.of());
+    }
+
+    public static Fault staleRegistration(VmId vm, NodeId host, String why) {
+        String text = "node " + host + " cannot take VM " + vm + ", of which it has a stale registration: " + why;
+        return Fault.of(FaultKind.STALE_REGISTRATION, vm + "@" + host, text).affecting(List.of(host), List.of(vm));
+    }
+
+    public static Fault vmRestarted(VmId vm, VmFailure last, Duration within) {
+        String text = "VM " + vm + " runs again after a failure in the last " + DurationText.format(within) + ", on "
+                + last.node() + ": " + last.reason();
+        return Fault.of(FaultKind.VM_RESTARTED, vm, text).affecting(List.of(last.node()), List.of());
+    }
+
+    public static Fault maintenanceStopped(Maintenance run, String why) {
+        return Fault.of(
+                        FaultKind.MAINTENANCE_STOPPED,
+                        "",
+                        "the maintenance run has stopped at " + run.current() + explained(why))
+                .affecting(run.pending(), List.of());
+    }
+
+    public static Fault maintenanceFailed(NodeId node, String why) {
+        String text =
+                "the maintenance of " + node + " has failed: " + why + "; once it is well: drover node resume " + node;
+        return Fault.of(FaultKind.MAINTENANCE_FAILED, node, text);
+    }
+
+    public static Fault updateMissed(NodeId node, String why) {
+        return Fault.of(FaultKind.UPDATE_MISSED, node, node + " was not updated: " + why);
+    }
+
+    /** The time is the subject, so that each run is told once. */
+    public static Fault maintenanceEnded(Maintenance run, Instant at) {
+        Instant second = at.truncatedTo(ChronoUnit.SECONDS);
+        String text = "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
+                + " with " + run.counts() + "; see: drover maintenance status";
+        return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text).affecting(run.pending(), List.of());
+    }
+
+    /** Words a fault's remedy. Returns nothing for a remedy that the fault's own sentence names. */
+    public static String toDo(Fault fault) {
+        String subject = fault.subject();
+        return switch (fault.remedy()) {
+            case BRING_HOSTS_BACK -> bringBack(fault) + "; the last resort is: drover quorum force";
+            case REPAIR_SERVER ->
+                "if the server does not start within a minute, see why in zookeeper/server.log in the data folder of "
+                        + Summaries.names(fault.nodes())
+                        + (fault.nodes().size() > 1 ? "; start any of them that is off" : "");
+            case CHECK_HYPERVISOR -> "fix that cause; the agents keep trying, and join by themselves";
+            case ACCEPT_DATA_LOSS ->
+                "wait a minute for the automatic repair; if no server has the lost changes, go on without them: drover quorum force";
+            case BRING_VOTER_BACK -> "bring the missing voter back before you take another host down";
+            case ARM -> "when the work is done: drover arm";
+            case START_HOST -> "start the host and its agent; it rejoins by itself";
+            case CHECK_HOST ->
+                "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
+                        + " --reason TEXT";
+            case CLEAR_QUARANTINE -> "find out why it was lost so often, then: drover node clear-quarantine " + subject;
+            case DRAIN_AGAIN ->
+                "see what keeps its VMs there, and decide about them with --immovable: drover node drain " + subject
+                        + " --dry-run";
+            case SEE_EVENTS -> "see what happened there: drover events --node " + subject;
+            case CHECK_STORAGE -> CHECK_STORAGE;
+            case GRANT_ACCESS -> GRANT_ACCESS;
+            case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
+            case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
+            case RESUME_MAINTENANCE -> "go on: drover maintenance resume; or end it: drover maintenance cancel";
+            case UPDATE_HOST ->
+                "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
+            case CHOOSE_COPY ->
+                "turn off the copy that you do not want, then name the host of the other: drover vm keep "
+                        + argument(subject) + " --on NODE";
+            case MEND_RULE -> "make room, or change the rule";
+            case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
+            case SEE_CONSOLE -> "look at its console";
+            case VALIDATE -> "see where each VM would go: drover validate";
+            case NONE,
+                    RESTORE,
+                    START_CLUSTER,
+                    SET_CLOCK,
+                    UPGRADE,
+                    CONFIRM_DEAD,
+                    CLEAR_FAULTS,
+                    RESUME_NODE,
+                    LOWER_CARE,
+                    SEE_CAPACITY -> "";
+        };
+    }
+
+    private static String bringBack(Fault fault) {
+        if (fault.cause() != Cause.NO_ZOOKEEPER || fault.nodes().isEmpty()) {
+            return "bring the missing hosts back";
+        }
+        return "start " + Summaries.names(fault.nodes())
+                + " first; if a host is already up, check its agent, its network and zookeeper/server.log in its data folder";
+    }
+
+    private static String argument(String vm) {
+        try {
+            return new VmId(vm).argument();
+        } catch (IllegalArgumentException noName) {
+            return "VM";
+        }
+    }
+
+    private static String bracketed(String reason) {
+        return reason.isEmpty() ? "" : " (" + reason + ")";
+    }
+
+    private static String explained(String message) {
+        return message.isEmpty() ? "" : ": " + message;
+    }
+
+    private static String orUnanswered(String message) {
+        return message.isEmpty() ? "it does not answer" : message;
+    }
+}

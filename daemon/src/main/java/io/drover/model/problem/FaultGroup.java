@@ -1,0 +1,114 @@
+package io.drover.model.problem;
+
+import io.drover.model.VmId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * The problems of a status that have one cause.
+ *
+ * @param lead the problem that the others follow from, or the first of several alike
+ * @param others in the order of the status
+ */
+public record FaultGroup(Fault lead, List<Fault> others) {
+    private static final Set<FaultKind> OF_A_HOST =
+            EnumSet.of(FaultKind.NODE_DOWN, FaultKind.NODE_AWAY, FaultKind.MAINTENANCE_FAILED);
+
+    private static final Set<FaultKind> OF_A_VM = EnumSet.of(
+            FaultKind.VM_DOWN,
+            FaultKind.VM_KEPT,
+            FaultKind.VM_UNMONITORED,
+            FaultKind.VM_UNPROTECTED,
+            FaultKind.VM_HUNG,
+            FaultKind.REPLICATION_FAILING,
+            FaultKind.REPLICATION_UNKNOWN,
+            FaultKind.VM_PAUSED,
+            FaultKind.VM_UNSAFE);
+
+    public FaultGroup {
+        others = List.copyOf(others);
+    }
+
+    /** Groups problems by their kinds, subjects and causes. The critical groups come first. Pure. */
+    public static List<FaultGroup> of(List<Fault> problems) {
+        Map<String, Fault> ofHosts = new HashMap<>();
+        Map<String, Fault> ofVms = new HashMap<>();
+        for (Fault problem : problems) {
+            if (OF_A_HOST.contains(problem.kind())) {
+                ofHosts.putIfAbsent(problem.subject(), problem);
+            }
+            if (problem.kind() == FaultKind.NODE_DOWN || problem.kind() == FaultKind.STORAGE_LOST) {
+                problem.vms().forEach(vm -> ofVms.putIfAbsent(vm.value(), problem));
+            }
+        }
+        Map<String, Fault> firstAlike = new HashMap<>();
+        Map<Fault, List<Fault>> byLead = new LinkedHashMap<>();
+        for (Fault problem : problems) {
+            Fault lead = rootOf(problem, ofHosts, ofVms)
+                    .orElseGet(() -> isOneOfMany(problem)
+                            ? firstAlike.computeIfAbsent(problem.kind() + " " + problem.cause(), unused -> problem)
+                            : problem);
+            List<Fault> others = byLead.computeIfAbsent(lead, unused -> new ArrayList<>());
+            if (!lead.equals(problem)) {
+                others.add(problem);
+            }
+        }
+        return byLead.entrySet().stream()
+                .map(group -> new FaultGroup(group.getKey(), group.getValue()))
+                .sorted(Comparator.comparing(group -> !group.isCritical()))
+                .toList();
+    }
+
+    private static Optional<Fault> rootOf(Fault problem, Map<String, Fault> ofHosts, Map<String, Fault> ofVms) {
+        Optional<Fault> ofItsNodes = problem.nodes().stream()
+                .map(node -> ofHosts.get(node.value()))
+                .filter(Objects::nonNull)
+                .findFirst();
+        return switch (problem.kind()) {
+            case QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
+            case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
+            case DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE ->
+                Optional.ofNullable(ofHosts.get(problem.subject()));
+            default -> Optional.empty();
+        };
+    }
+
+    private static boolean isOneOfMany(Fault problem) {
+        return OF_A_VM.contains(problem.kind())
+                || problem.kind() == FaultKind.STALE_REGISTRATION
+                || problem.kind() == FaultKind.UPDATE_MISSED
+                || problem.kind() == FaultKind.PATH_BROKEN;
+    }
+
+    public Stream<Fault> all() {
+        return Stream.concat(Stream.of(lead), others.stream());
+    }
+
+    public boolean isCritical() {
+        return all().anyMatch(problem -> problem.kind().isCritical()) || lead.cause() == Cause.HARDWARE_FAULT;
+    }
+
+    /** Returns the VMs that have a problem in it, or that its cause affects. */
+    public List<String> vms() {
+        Stream<String> own =
+                all().filter(problem -> OF_A_VM.contains(problem.kind())).map(Fault::subject);
+        return Stream.concat(
+                        own, all().flatMap(problem -> problem.vms().stream()).map(VmId::value))
+                .distinct()
+                .toList();
+    }
+
+    /** Whether its problems are all alike, and none is the cause of the others. */
+    public boolean isOfEquals() {
+        return !others.isEmpty() && isOneOfMany(lead);
+    }
+}

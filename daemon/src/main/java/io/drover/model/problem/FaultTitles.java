@@ -1,0 +1,84 @@
+package io.drover.model.problem;
+
+import io.drover.model.text.Summaries;
+import java.util.List;
+
+/** Words a group of problems as one short line. The problems' own sentences have the details. Pure. */
+public final class FaultTitles {
+    private FaultTitles() {}
+
+    /** Returns a sentence without a full stop. It begins with a capital letter, unless it begins with a name. */
+    public static String of(FaultGroup group) {
+        Fault lead = group.lead();
+        String subject = lead.subject();
+        int count = group.isOfEquals() ? group.others().size() + 1 : 1;
+        String vms = count == 1 ? subject : count + " VMs";
+        String are = vms + (count == 1 ? " is " : " are ");
+        return switch (lead.kind()) {
+            case NO_COORDINATOR -> "The cluster has no coordinator";
+            case NO_QUORUM -> "Too few voters answer";
+            case QUORUM_AT_RISK -> "One more failure would stop the cluster";
+            case QUORUM_FORCED -> "The quorum is forced";
+            case DISARMED ->
+                lead.cause() == Cause.SAFE_MODE ? "The cluster has lost records" : "The cluster is disarmed";
+            case CLUSTER_STOPPED -> "The cluster is stopped";
+            case FENCING_ON_HOLD -> "Failovers are on hold";
+            case CLOCK_SKEW -> "The clock of " + subject + " is wrong";
+            case PATH_BROKEN ->
+                count == 1
+                        ? "A network path between hosts is broken"
+                        : count + " network paths between hosts are broken";
+            case STORAGE_LOST -> subject + " is not reached";
+            case STORAGE_UNKNOWN -> subject + " cannot be checked";
+            case FENCING_DEVICE -> "The fencing device of " + subject + " fails its test";
+            case NO_COLD_START -> "No VM would start after a power failure";
+            case NODE_TOO_OLD -> subject + " needs an upgrade";
+            case NODE_AWAY -> subject + " is away, as planned";
+            case NODE_DOWN -> subject + (lead.cause() == Cause.HOST_DOWN ? " is down" : " is out of contact");
+            case NODE_QUARANTINED -> subject + " was lost too often, and gets no VMs";
+            case DRAIN_FAILED ->
+                subject + (lead.cause() == Cause.HARDWARE_FAULT ? " has a hardware fault, and" : "")
+                        + " still has VMs after its drain";
+            case NODE_UNHEALTHY -> subject + ailment(lead.cause());
+            case NO_SPARE_ROOM -> "The spare room is gone";
+            case RULE_BROKEN -> "The rule " + subject + " does not hold";
+            case VM_DOWN -> are + "down";
+            case VM_KEPT -> are + "stopped for a drain";
+            case VM_UNMONITORED -> are + "out of sight";
+            case VM_UNPROTECTED -> vms + " cannot be protected";
+            case VM_HUNG -> are + "hung";
+            case VM_PAUSED -> are + "paused or saved";
+            case VM_UNSAFE -> vms + " could not fail over";
+            case CONFLICTING_COPY -> subject + " has conflicting copies on " + Summaries.names(lead.nodes());
+            case STALE_REGISTRATION ->
+                count == 1 ? "A host has a stale registration" : "Hosts have " + count + " stale registrations";
+            case REPLICATION_FAILING -> are + "not being replicated";
+            case REPLICATION_UNKNOWN -> "The replication of " + vms + " cannot be checked";
+            case MAINTENANCE_STOPPED -> "The maintenance run has stopped";
+            case MAINTENANCE_FAILED -> "The update of " + subject + " has failed";
+            case UPDATE_MISSED ->
+                Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
+                        + " not updated";
+            case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs a look";
+            case UNREADABLE_RECORD -> "A record cannot be read";
+            case VM_RESTARTED, MAINTENANCE_ENDED, OTHER -> lead.line();
+        };
+    }
+
+    private static String ailment(Cause cause) {
+        return switch (cause) {
+            case HARDWARE_FAULT -> " has a hardware fault";
+            case NO_LEASE -> " gets no lease";
+            case DECLINES_VMS -> " takes no VMs";
+            default -> " fails a health check";
+        };
+    }
+
+    /** Returns what follows from the group's cause, as phrases. */
+    public static List<String> effects(FaultGroup group) {
+        if (group.isOfEquals()) {
+            return List.of();
+        }
+        return FaultGroup.of(group.others()).stream().map(FaultTitles::of).toList();
+    }
+}

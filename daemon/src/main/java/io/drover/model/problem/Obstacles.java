@@ -1,0 +1,518 @@
+package io.drover.model.problem;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.settings.Rack;
+import io.drover.model.settings.RuleScope;
+import io.drover.model.text.ByteCount;
+import io.drover.model.text.Summaries;
+import io.drover.model.text.Words;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Need;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.StringJoiner;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** Makes each {@link Obstacle} from its facts, and words it. Pure. */
+public final class Obstacles {
+    /** In characters. All steps of the largest drain, each with such a text, must fit in one transaction. */
+    private static final int LONGEST = 500;
+
+    private static final String MAKE_ROOM = "free memory on another node, or add a node";
+    private static final String WAIT = "wait for other moves to end, or cancel one";
+    private static final String MOVE_BY_HAND = "move or stop it in its hypervisor, or drain with --leave-others";
+
+    private Obstacles() {}
+
+    // Why one host does not take a VM. Whoever asks the host adds its name and the VM.
+
+    /** Takes the host's state, worded to follow its name. */
+    public static Obstacle closed(String state) {
+        return of(ObstacleKind.HOST_CLOSED, "", state, "");
+    }
+
+    public static Obstacle passedOver() {
+        return of(ObstacleKind.PASSED_OVER, "", "refused it, or has it already", "");
+    }
+
+    public static Obstacle notAnOwner(VmSpec vm, NodeId host) {
+        // A long list would not fit into the records of a large drain.
+        String owners = vm.possibleOwners().size() > Summaries.NAMES_LISTED
+                ? "..."
+                : vm.possibleOwners().stream().map(NodeId::value).collect(Collectors.joining(","));
+        return of(
+                ObstacleKind.NOT_AN_OWNER,
+                "",
+                "is not among its possible owners",
+                "let it run on " + host + ": drover vm set " + vm.id().argument() + " possibleOwners=" + owners + ","
+                        + host);
+    }
+
+    public static Obstacle noSwitch(String name, NodeId host) {
+        return of(
+                ObstacleKind.NO_SWITCH,
+                name,
+                "has no virtual switch '" + name + "'",
+                "create it on " + host + ": in Hyper-V a virtual switch, for QEMU a Linux bridge");
+    }
+
+    public static Obstacle otherCopy() {
+        return of(ObstacleKind.OTHER_COPY, "", "has a replica or another copy of it", "choose another host");
+    }
+
+    public static Obstacle staleRegistration() {
+        return of(
+                ObstacleKind.STALE_REGISTRATION,
+                "",
+                "has a stale registration of it",
+                "see \"Stale registrations\" in docs/hyperv.md");
+    }
+
+    public static Obstacle noLocalFolder() {
+        return of(
+                ObstacleKind.NO_LOCAL_FOLDER,
+                "",
+                "names no folder for local disks",
+                "set hypervisor.localFolder on that host");
+    }
+
+    /** Leaves out how much is free, because the text goes into records, which must not change every round. */
+    public static Obstacle noDiskSpace(String folder, long bytes) {
+        return of(
+                ObstacleKind.NO_DISK_SPACE,
+                folder,
+                "has less than " + ByteCount.text(bytes) + " free in " + folder,
+                "make room in that folder");
+    }
+
+    public static Obstacle pinned(MobilityLimit pin, String computer) {
+        return of(
+                ObstacleKind.PINNED,
+                Words.of(pin),
+                "is not its host, and " + pin.text(),
+                pin == MobilityLimit.LOCAL_FILES ? MobilityLimit.WITH_FILES : "run it on " + computer);
+    }
+
+    public static Obstacle unmet(Need need) {
+        return of(ObstacleKind.UNMET_NEED, Words.of(need.kind()), need.lack(), need.remedy());
+    }
+
+    public static Obstacle noStorage(String share) {
+        return of(
+                ObstacleKind.NO_STORAGE, share, "does not reach " + share, "repair the host's access to that storage");
+    }
+
+    public static Obstacle filesHeld(String file, NodeId owner) {
+        return of(
+                ObstacleKind.FILES_HELD,
+                file,
+                "cannot open " + file + " while it is kept for " + owner,
+                "repair the way of " + owner + " to that storage, or close its files on the file server");
+    }
+
+    /** The obstacle lies at the host that has the doubt, and its sentence names that host. */
+    public static Obstacle notKnown(NodeId host, Doubt doubt) {
+        String why = switch (doubt.kind()) {
+            case SHARE -> "it is not known whether " + host + " reaches " + doubt.subject();
+            case ACCESS -> "the agent of " + host + " is denied access to " + doubt.subject();
+            case KEYS -> "it is not known whether " + host + " has the key of its TPM";
+            case NEEDS ->
+                "its needs are not known: " + host
+                        + " cannot read its TPM's guardians, its devices or its disks' parents";
+        };
+        String remedy = switch (doubt.kind()) {
+            case SHARE -> FaultCatalog.CHECK_STORAGE;
+            case ACCESS -> FaultCatalog.GRANT_ACCESS;
+            case KEYS, NEEDS -> "see what fails, on " + host + ": drover host smoke-test";
+        };
+        return of(ObstacleKind.NOT_KNOWN, doubt.subject(), why, remedy).at(host);
+    }
+
+    public static Obstacle tooNear(String rule, RuleScope scope, VmId other) {
+        String near = scope == RuleScope.HOST ? "has " : "is in the " + Words.of(scope) + " of ";
+        return rule(rule, near + other + ", from which rule '" + rule + "' keeps it apart");
+    }
+
+    public static Obstacle tooFar(String rule, RuleScope scope, VmId other) {
+        return rule(
+                rule,
+                "is not in the " + Words.of(scope) + " of " + other + ", with which rule '" + rule + "' keeps it");
+    }
+
+    public static Obstacle contradiction(String rule, VmId other) {
+        return rule(
+                rule,
+                "would have " + other + " too, from which rule '" + rule
+                        + "' keeps it apart, while another keeps them together");
+    }
+
+    private static Obstacle rule(String rule, String why) {
+        return of(ObstacleKind.RULE, rule, why, "do without the rule: drover rules remove " + rule);
+    }
+
+    /** Has no remedy, because the obstacle at the group's own host is the one to remove. */
+    public static Obstacle awayFromGroup(String rule, VmId other, NodeId there) {
+        return of(
+                ObstacleKind.RULE,
+                rule,
+                "is not " + there + ", where " + other + " is, with which rule '" + rule + "' keeps it together",
+                "");
+    }
+
+    /** Takes the bytes that are free, and those that the VMs need together. */
+    public static Obstacle noMemory(long free, long needed, List<VmSpec> vms) {
+        String whom = vms.size() == 1
+                ? ""
+                : " for " + Summaries.all(vms.stream().map(VmSpec::id).toList()) + ", which belong together";
+        String need = " memory free, " + ByteCount.text(needed) + " needed" + whom;
+        String why = "has " + ByteCount.text(Math.max(0, free)) + " of" + need;
+        return of(ObstacleKind.NO_MEMORY, "", List.of(), new Obstacle.Wording(why, "has too little" + need, MAKE_ROOM));
+    }
+
+    public static Obstacle overcommitted(long bytes) {
+        return of(
+                ObstacleKind.NO_MEMORY,
+                "",
+                "has given out " + ByteCount.text(bytes) + " of memory more than it has",
+                MAKE_ROOM);
+    }
+
+    public static Obstacle noProcessors() {
+        return of(
+                ObstacleKind.NO_PROCESSORS,
+                "",
+                "would have more virtual processors than placement.cpuRatio allows",
+                "raise placement.cpuRatio, or add a node");
+    }
+
+    public static Obstacle tooManyVms(int most) {
+        return of(
+                ObstacleKind.TOO_MANY_VMS,
+                "",
+                "would have more than " + most + " VMs, the limit of a node",
+                "add a node");
+    }
+
+    /** Returns the obstacle of one member as that of its whole group. */
+    public static Obstacle ofMember(VmId member, Obstacle own) {
+        return of(own.kind(), own.cause(), "for " + member + ": " + own.why(), own.remedy());
+    }
+
+    // Why a VM does not move.
+
+    /**
+     * Sums up the obstacles of all hosts.
+     *
+     * @param toOpen how to make a closed host that may own the VM take VMs again
+     */
+    public static Obstacle noHost(VmId vm, List<Obstacle> ofHosts, Optional<String> toOpen) {
+        // Room comes first: the other remedies give up something that was asked for.
+        Optional<String> toSuit = ofHosts.stream()
+                .filter(each -> !each.remedy().isEmpty())
+                .min(Comparator.comparing(each -> each.kind() != ObstacleKind.NO_MEMORY))
+                .map(Obstacle::remedy);
+        String remedy = Stream.concat(toOpen.stream(), toSuit.stream())
+                .reduce((one, other) -> one + "; or " + other)
+                .orElse(
+                        ofHosts.isEmpty()
+                                ? "add a node"
+                                : "see the reason for each node: drover vm explain " + vm.argument());
+        return sum(ObstacleKind.NO_HOST, ofHosts, byHost(ofHosts), remedy).holding(vm);
+    }
+
+    /** Returns the obstacles of hosts on one line. One that many hosts share appears once. */
+    public static String byHost(List<Obstacle> ofHosts) {
+        if (ofHosts.isEmpty()) {
+            return "there is no other node";
+        }
+        Map<String, List<NodeId>> sharing = ofHosts.stream()
+                .collect(Collectors.groupingBy(
+                        each -> each.wording().general(),
+                        Collectors.mapping(each -> each.host().orElseThrow(), Collectors.toList())));
+        StringJoiner text = new StringJoiner("; ");
+        for (Obstacle each : ofHosts) {
+            NodeId host = each.host().orElseThrow();
+            List<NodeId> alike = sharing.getOrDefault(each.wording().general(), List.of());
+            if (alike.size() <= Summaries.NAMES_LISTED) {
+                text.add(host + ": " + each.why());
+            } else if (alike.get(0).equals(host)) {
+                text.add(Summaries.names(alike) + ": each " + each.wording().general());
+            }
+        }
+        return Summaries.cut(text.toString(), LONGEST);
+    }
+
+    /** Takes a VM that does not {@linkplain VmSpec#movesLive move live}. The remedy is that for a drain. */
+    public static Obstacle notLive(VmSpec vm) {
+        Optional<MobilityLimit> mobilityLimit = vm.traits().mobilityLimit();
+        if (mobilityLimit.isEmpty() && vm.isWatched()) {
+            return watched(vm.id());
+        }
+        String why = "it cannot move live"
+                + mobilityLimit.map(found -> ", because " + found.text()).orElse("");
+        String remedy = vm.traits()
+                .pin()
+                .map(pin -> pin == MobilityLimit.LOCAL_FILES
+                        ? MobilityLimit.WITH_FILES
+                        : "drain with --immovable, or stop it")
+                .orElse("drain with --force to restart it elsewhere, or with --immovable to keep it here");
+        return of(ObstacleKind.NOT_LIVE, mobilityLimit.map(Words::of).orElse(""), why, remedy)
+                .holding(vm.id());
+    }
+
+    public static Obstacle watched(VmId vm) {
+        return of(ObstacleKind.WATCHED, "", "it is only watched", MOVE_BY_HAND).holding(vm);
+    }
+
+    public static Obstacle notClustered(VmId vm) {
+        return of(ObstacleKind.NOT_CLUSTERED, "", "it is not in the cluster", MOVE_BY_HAND)
+                .holding(vm);
+    }
+
+    public static Obstacle partnerStays(VmId vm, VmId partner) {
+        return of(
+                        ObstacleKind.PARTNER_STAYS,
+                        partner.value(),
+                        "it belongs with " + partner + ", which cannot move live",
+                        "drain with --force, or stop that VM")
+                .holding(vm);
+    }
+
+    public static Obstacle roomComing(VmId vm, NodeId host) {
+        return of(ObstacleKind.ROOM_COMING, "", "other VMs are moving to make room on " + host, "drover op list")
+                .holding(vm)
+                .at(host);
+    }
+
+    public static Obstacle noSlotInCluster(int slots) {
+        return of(ObstacleKind.NO_SLOT, "", slots + " of " + slots + " in the cluster are in use", WAIT);
+    }
+
+    public static Obstacle noSlot(int slots, NodeId host) {
+        return of(ObstacleKind.NO_SLOT, "", slots + " of " + slots + " on " + host + " are in use", WAIT)
+                .at(host);
+    }
+
+    public static Obstacle slotsKept() {
+        return of(ObstacleKind.NO_SLOT, "", "the cluster's last slots are kept for other nodes", WAIT);
+    }
+
+    public static Obstacle uplinkFull(Rack rack) {
+        return of(ObstacleKind.LINK_BUSY, rack.name(), "the uplink of rack " + rack.name() + " is full", WAIT);
+    }
+
+    public static Obstacle linkNeededAlone() {
+        return of(ObstacleKind.LINK_BUSY, "", "a VM that changes its memory quickly needs the link to itself", WAIT);
+    }
+
+    public static Obstacle unsoundPlan(VmId vm, NodeId host, String veto) {
+        return of(
+                        ObstacleKind.UNSOUND_PLAN,
+                        "",
+                        veto,
+                        "this is a bug in Drover: report it with the output of 'drover status -o json'")
+                .holding(vm)
+                .at(host);
+    }
+
+    /** Takes what has to end first, such as "a backup". */
+    public static Obstacle busy(VmId vm, String with) {
+        return of(ObstacleKind.BUSY, "", "waiting for " + with, "drover vm show " + vm.argument())
+                .holding(vm);
+    }
+
+    public static Obstacle moving(VmId vm) {
+        return busy(vm, "the move that is under way");
+    }
+
+    public static Obstacle movingFiles(VmId vm) {
+        return of(
+                        ObstacleKind.BUSY,
+                        "",
+                        "waiting for its storage migration to end",
+                        "drover vm cancel " + vm.argument())
+                .holding(vm);
+    }
+
+    public static Obstacle shuttingDown(VmId vm) {
+        return of(ObstacleKind.BUSY, "", "waiting for it to shut down", "drover vm stop " + vm.argument() + " --off")
+                .holding(vm);
+    }
+
+    public static Obstacle savedByOthers(VmId vm) {
+        return of(ObstacleKind.NOT_RUNNING, "", "waiting for whoever saved it", "drover vm start " + vm.argument())
+                .holding(vm);
+    }
+
+    public static Obstacle notReported(VmId vm, NodeId host) {
+        return of(
+                        ObstacleKind.NOT_RUNNING,
+                        "",
+                        "waiting for " + host + " to report it running",
+                        "drover vm show " + vm.argument())
+                .holding(vm)
+                .at(host);
+    }
+
+    public static Obstacle ownerOutOfContact(VmId vm, NodeId host) {
+        return of(ObstacleKind.OUT_OF_CONTACT, "", "waiting for contact with " + host, "drover node show " + host)
+                .holding(vm)
+                .at(host);
+    }
+
+    /** Returns the message of a step that waits for an obstacle to go. */
+    public static String waiting(Obstacle obstacle) {
+        String opening = switch (obstacle.kind()) {
+            case PARTNER_STAYS -> "waiting for its group: ";
+            case NO_HOST ->
+                obstacle.parts().stream().anyMatch(part -> part.kind() == ObstacleKind.NO_MEMORY)
+                        ? "waiting for capacity: "
+                        : "no host can take it: ";
+            case ROOM_COMING -> "waiting for capacity: ";
+            case NO_SLOT, LINK_BUSY -> "waiting for a slot: ";
+            case UNSOUND_PLAN -> "waiting: the plan is not sound: ";
+            default -> "";
+        };
+        return opening + obstacle.why();
+    }
+
+    // Why a host cannot be drained.
+
+    public static Obstacle outOfContact(NodeId host) {
+        return of(ObstacleKind.OUT_OF_CONTACT, "", "it is out of contact", "drover node show " + host)
+                .at(host);
+    }
+
+    public static Obstacle vmsStay(NodeId host, List<Obstacle> ofVms) {
+        String why = vmsByReason(ofVms).entrySet().stream()
+                .limit(Summaries.NAMES_LISTED)
+                .map(reason -> Summaries.names(reason.getValue()) + " would stay: " + reason.getKey())
+                .collect(Collectors.joining("; "));
+        return sum(ObstacleKind.VMS_STAY, ofVms, why, "drover node drain " + host + " --dry-run")
+                .at(host);
+    }
+
+    /** Returns the VMs of which the same is said, so that a message says it once. Keeps the order. */
+    public static Map<String, List<VmId>> vmsByReason(List<Obstacle> ofVms) {
+        return ofVms.stream()
+                .collect(Collectors.groupingBy(
+                        Obstacle::why,
+                        LinkedHashMap::new,
+                        Collectors.mapping(each -> each.vm().orElseThrow(), Collectors.toList())));
+    }
+
+    // Why a VM would not fail over.
+
+    public static Obstacle notProtected(VmSpec vm) {
+        String care = Words.of(vm.care());
+        return vm.traits()
+                .pin()
+                .map(pin -> of(ObstacleKind.NOT_PROTECTED, Words.of(pin), pin.text(), ""))
+                .orElseGet(() -> of(
+                        ObstacleKind.NOT_PROTECTED,
+                        care,
+                        "it is not protected (care=" + care + ")",
+                        "drover vm set " + vm.id().argument() + " care=protected"))
+                .holding(vm.id());
+    }
+
+    /** For an unprotected VM whose other hosts lack something that it needs. */
+    public static Obstacle notProtectable(VmSpec vm, String why) {
+        return of(
+                        ObstacleKind.NOT_PROTECTED,
+                        Words.of(vm.care()),
+                        why,
+                        "drover vm explain " + vm.id().argument())
+                .holding(vm.id());
+    }
+
+    public static Obstacle noAutoStart(VmId vm) {
+        return of(
+                        ObstacleKind.NO_AUTO_START,
+                        "",
+                        "its priority says that it is not started by itself",
+                        "drover vm set " + vm.argument() + " priority=medium")
+                .holding(vm);
+    }
+
+    public static Obstacle notUnderLease(VmId vm) {
+        return of(ObstacleKind.NOT_UNDER_LEASE, "", "its host's lease does not cover it yet", "")
+                .holding(vm);
+    }
+
+    public static Obstacle conflictingCopy(VmRecord vm) {
+        return of(
+                        ObstacleKind.CONFLICTING_COPY,
+                        "",
+                        "it has a conflicting copy on " + Summaries.names(vm.blockingHosts()),
+                        "choose one: drover vm keep " + vm.id().argument() + " --on NODE")
+                .holding(vm.id());
+    }
+
+    public static Obstacle restartsUsedUp(VmId vm) {
+        return of(ObstacleKind.RESTARTS_USED_UP, "", "it has used up its restarts", "drover vm show " + vm.argument())
+                .holding(vm);
+    }
+
+    public static Obstacle disarmed() {
+        return of(ObstacleKind.DISARMED, "", "the cluster is disarmed", "drover arm");
+    }
+
+    public static Obstacle noQuorum(NodeId host) {
+        return of(ObstacleKind.NO_QUORUM, "", "no quorum would be left without " + host, "drover quorum show")
+                .at(host);
+    }
+
+    public static Obstacle partnerWaits(VmId vm, VmId partner) {
+        return of(
+                        ObstacleKind.PARTNER_WAITS,
+                        partner.value(),
+                        "a rule ties it to " + partner + ", which has no host",
+                        "drover vm explain " + partner.argument())
+                .holding(vm);
+    }
+
+    public static Obstacle roomContested(VmSpec vm, VmSpec rival) {
+        String why = "its room may go to " + rival.id()
+                + (rival.priority() == vm.priority() ? ", so that more VMs fit" : ", whose priority is higher");
+        return of(ObstacleKind.ROOM_CONTESTED, rival.id().value(), why, MAKE_ROOM)
+                .holding(vm.id());
+    }
+
+    public static Obstacle dependency(VmId vm, VmId first) {
+        return of(
+                        ObstacleKind.DEPENDENCY,
+                        first.value(),
+                        "it starts after " + first + ", which would not run",
+                        "drover vm explain " + first.argument())
+                .holding(vm);
+    }
+
+    private static Obstacle sum(ObstacleKind kind, List<Obstacle> all, String why, String remedy) {
+        Map<ObstacleKind, Integer> counts = new EnumMap<>(ObstacleKind.class);
+        List<Obstacle> parts = new ArrayList<>();
+        for (Obstacle each : all) {
+            if (counts.merge(each.kind(), 1, Integer::sum) <= Summaries.NAMES_LISTED) {
+                parts.add(each);
+            }
+        }
+        return of(kind, "", parts, new Obstacle.Wording(why, why, remedy));
+    }
+
+    private static Obstacle of(ObstacleKind kind, String cause, String why, String remedy) {
+        return of(kind, cause, List.of(), new Obstacle.Wording(why, why, remedy));
+    }
+
+    private static Obstacle of(ObstacleKind kind, String cause, List<Obstacle> parts, Obstacle.Wording wording) {
+        return new Obstacle(kind, Optional.empty(), Optional.empty(), cause, parts, wording);
+    }
+}

@@ -1,0 +1,23 @@
+package io.drover.model.report;
+
+import io.drover.model.VmId;
+import io.drover.model.vm.GuestStatus;
+import java.time.Instant;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * The result of one successful poll of a hypervisor. Unlike the agent's inventory, it is current also for guests with a
+ * call in progress.
+ *
+ * @param at by the agent's clock
+ * @param guests by their names in the cluster
+ * @param owned the guests whose records name this node
+ */
+public record GuestPoll(Instant at, Map<VmId, GuestStatus> guests, Set<VmId> owned) {
+    /** Returns whether the guest was running, with no sign of a hang. */
+    public boolean isWorking(VmId vm) {
+        GuestStatus guest = guests.get(vm);
+        return guest != null && guest.state().isExecuting() && !guest.vitals().isAiling();
+    }
+}

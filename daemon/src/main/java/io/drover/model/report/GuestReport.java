@@ -1,0 +1,58 @@
+package io.drover.model.report;
+
+import io.drover.model.VmId;
+import io.drover.model.operation.MoveProgress;
+import io.drover.model.text.Printable;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Vitals;
+import java.util.Optional;
+
+/**
+ * An agent's report on one guest.
+ *
+ * @param state as reported by the hypervisor
+ * @param memory bytes in use
+ * @param message what the agent is doing with the guest, or what is wrong; may be empty
+ * @param move the progress of an outgoing migration
+ * @param isListed whether the node's own disk lists the guest as clustered, so that the lease and guard cover it; an
+ *     agent too old to report this lists a guest as soon as it reads its record
+ * @param isExpected whether the node was notified of the guest, so that it stays listed without a record for long
+ *     enough to write one
+ * @param awaited what has to end before it can be started or moved
+ * @param isWarmingUp whether the node has started it, and its {@code readyAfter} or {@code readyWhen} is still to come
+ * @param vitals whether it does its work
+ * @param identifier the hypervisor's; empty if there is none, if the agent is too old to say, and for a standby or
+ *     test replica
+ */
+public record GuestReport(
+        VmId vm,
+        GuestState state,
+        long memory,
+        String message,
+        Optional<MoveProgress> move,
+        boolean isListed,
+        boolean isExpected,
+        GuestWait awaited,
+        boolean isWarmingUp,
+        Vitals vitals,
+        String identifier) {
+
+    public GuestReport {
+        message = Printable.line(message);
+    }
+
+    /** Creates a report for a guest covered by the node's lease. */
+    public GuestReport(VmId vm, GuestState state, long memory, String message, Optional<MoveProgress> move) {
+        this(vm, state, memory, message, move, true, true, GuestWait.NONE, false, Vitals.UNKNOWN, "");
+    }
+
+    /** Says what it waits for, to people; empty if nothing. */
+    public String waitsFor() {
+        return awaited.text();
+    }
+
+    /** Whether the guest takes memory on its node. */
+    public boolean isInMemory() {
+        return state.isInMemory();
+    }
+}

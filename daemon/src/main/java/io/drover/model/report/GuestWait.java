@@ -1,0 +1,36 @@
+package io.drover.model.report;
+
+import io.drover.model.text.Printable;
+
+/**
+ * What has to end before a guest can be started or moved.
+ *
+ * @param text worded to follow "waiting for", such as "a backup"; only people read it
+ */
+public record GuestWait(Kind kind, String text) {
+    public static final GuestWait NONE = new GuestWait(Kind.NONE, "");
+    public static final GuestWait DEPENDENCIES = new GuestWait(Kind.DEPENDENCIES, "the VMs that it starts after");
+
+    /** Who ends the wait. */
+    public enum Kind {
+        /** It does not wait. */
+        NONE,
+        /** The coordinator, by saying that the VMs in its {@code startAfter} are ready, and that no copy runs in its place. */
+        DEPENDENCIES,
+        /** Its host or its storage. */
+        HOST
+    }
+
+    public GuestWait {
+        text = Printable.line(text);
+    }
+
+    /** Returns a wait for the host or its storage, or {@link #NONE} if nothing is named. */
+    public static GuestWait onHost(String what) {
+        return what.isEmpty() ? NONE : new GuestWait(Kind.HOST, what);
+    }
+
+    public boolean isWaiting() {
+        return kind != Kind.NONE;
+    }
+}

@@ -1,0 +1,5 @@
+/** What agents report to the coordinator. Reports are never stored. */
+@NullMarked
+package io.drover.model.report;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,203 @@
+package io.drover.model.settings;
+
+import io.drover.model.BackOff;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.model.maintenance.MaintenanceOrder;
+import io.drover.model.maintenance.UpdateHistory;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/**
+ * Cluster-wide settings, stored in ZooKeeper.
+ *
+ * @param rules which VMs belong together or apart
+ * @param longestLease the longest terms that a node or voter unaware of {@code lease} may still be using; never shorter
+ *     than {@code lease}
+ * @param featureLevel the cluster's {@link FeatureLevel}; may exceed what this version knows
+ * @param forcedQuorum present from a forced quorum until a majority is back
+ * @param maintenanceRun the current or last maintenance run
+ */
+@RecordBuilder
+public record ClusterSettings(
+        @Setting(
+                label = "Migrations per host",
+                byDefault = "2",
+                least = "1",
+                most = "100",
+                help = "migrations that one node takes part in at a time, in and out")
+        int migrationsPerNode,
+
+        @Setting(
+                label = "Migrations in the cluster",
+                byDefault = "8",
+                least = "1",
+                most = "1000",
+                help = "migrations in the whole cluster at a time")
+        int migrationsPerCluster,
+
+        @Setting(
+                label = "Tries of a move",
+                byDefault = "3",
+                least = "1",
+                most = "100",
+                help = "tries of a move before it counts as failed")
+        int attemptsPerStep,
+
+        @Setting(
+                label = "Wait between tries",
+                byDefault = "1s",
+                help = "wait before the second try; doubles, up to 60s")
+        Duration retryDelay,
+
+        @Setting(label = "Keep operations for", byDefault = "7d", help = "how long a finished operation is kept")
+        Duration operationsKept,
+
+        @Setting(
+                label = "Bandwidth of a migration",
+                byDefault = "0",
+                isRate = true,
+                help = "limit of one migration, bytes a second, such as 100MiB; 0: none")
+        long migrationBandwidth,
+
+        @Setting(
+                label = "Longest blackout",
+                byDefault = "50ms",
+                help = "longest blackout that a live migration may aim at")
+        Duration downtimeLimit,
+
+        @Setting(label = "Longest migration", byDefault = "30m", help = "longest time that one live migration may take")
+        Duration migrationTimeout,
+
+        @Setting(
+                label = "Time to shut down",
+                byDefault = "2m",
+                help = "how long a guest has to shut down before it is turned off")
+        Duration shutdownTimeout,
+
+        @Setting.Group LeaseTerms lease,
+        @Setting.Group FailoverPolicy failover,
+        List<AffinityRule> rules,
+        LeaseTerms longestLease,
+        int featureLevel,
+        Optional<ForcedQuorum> forcedQuorum,
+        @Setting.Group PlacementPolicy placement,
+        @Setting.Group HealthPolicy health,
+        @Setting.Group MaintenancePolicy maintenance,
+        Optional<Maintenance> maintenanceRun,
+        MaintenanceLead maintenanceLead,
+        UpdateHistory updateHistory) {
+
+    public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
+
+    /**
+     * The settings where none are stored: the defaults, but with {@link LeaseTerms#UNSTORED},
+     * {@link FailoverPolicy#UNSTORED} and {@link
+     * HealthPolicy#UNSTORED}. Two migrations per host is Hyper-V's own default (Set-VMHost,
+     * MaximumVirtualMachineMigrations); the cluster-wide limit of one that Windows introduced in 2022 makes drains slow and is not followed.
+     */
+    public static final ClusterSettings UNSTORED = SETTINGS.defaults(
+            LeaseTerms.UNSTORED,
+            FailoverPolicy.UNSTORED,
+            List.of(),
+            LeaseTerms.UNSTORED,
+            FeatureLevel.FIRST,
+            Optional.empty(),
+            PlacementPolicy.DEFAULTS,
+            HealthPolicy.UNSTORED,
+            MaintenancePolicy.DEFAULTS,
+            Optional.empty(),
+            MaintenanceLead.NONE,
+            UpdateHistory.NONE);
+
+    /** The settings of a new cluster. */
+    public static final ClusterSettings DEFAULTS = ClusterSettingsBuilder.builder(UNSTORED)
+            .lease(LeaseTerms.DEFAULTS)
+            .failover(FailoverPolicy.DEFAULTS)
+            .health(HealthPolicy.DEFAULTS)
+            .build();
+
+    public ClusterSettings {
+        rules = List.copyOf(rules);
+        longestLease = lease.orLonger(longestLease);
+    }
+
+    /**
+     * Returns a copy with the settings that an operator has typed, by name. A blank value means the default.
+     *
+     * @throws IllegalArgumentException if a name is unknown, or a value is wrong
+     */
+    public ClusterSettings with(Map<String, String> texts) {
+        ClusterSettings next = SETTINGS.with(this, SETTINGS.parse(texts));
+        // The past dates of a new window were not missed.
+        return next.maintenance.window().equals(maintenance.window())
+                ? next
+                : next.withUpdateHistory(updateHistory.withWindowsCheckedAt(Optional.empty()));
+    }
+
+    public ClusterSettings withLease(LeaseTerms lease) {
+        return ClusterSettingsBuilder.builder(this).lease(lease).build();
+    }
+
+    /** Returns the settings for when all nodes have used the current lease terms long enough. */
+    public ClusterSettings leaseKnown() {
+        return ClusterSettingsBuilder.builder(this).longestLease(lease).build();
+    }
+
+    public ClusterSettings withFailover(FailoverPolicy failover) {
+        return ClusterSettingsBuilder.builder(this).failover(failover).build();
+    }
+
+    public ClusterSettings withFeatureLevel(int level) {
+        return ClusterSettingsBuilder.builder(this).featureLevel(level).build();
+    }
+
+    public ClusterSettings withForcedQuorum(Optional<ForcedQuorum> forced) {
+        return ClusterSettingsBuilder.builder(this).forcedQuorum(forced).build();
+    }
+
+    public ClusterSettings withPlacement(PlacementPolicy placement) {
+        return ClusterSettingsBuilder.builder(this).placement(placement).build();
+    }
+
+    /** Returns a copy with this revision of the run. The hosts that it has finished enter the update history. */
+    public ClusterSettings withMaintenance(Maintenance run, MaintenanceLead lead) {
+        UpdateHistory history = run.changedAt()
+                .map(at -> updateHistory.withResults(maintenanceRun.orElse(Maintenance.NONE), run, at))
+                .orElse(updateHistory);
+        return ClusterSettingsBuilder.builder(withUpdateHistory(history))
+                .maintenanceRun(run)
+                .maintenanceLead(lead)
+                .build();
+    }
+
+    public boolean keepsUpdateHistory() {
+        return featureLevel >= FeatureLevel.UPDATE_HISTORY;
+    }
+
+    /** Returns a copy with this history, or these settings if the feature level keeps none. */
+    public ClusterSettings withUpdateHistory(UpdateHistory history) {
+        return keepsUpdateHistory()
+                ? ClusterSettingsBuilder.builder(this).updateHistory(history).build()
+                : this;
+    }
+
+    /** Returns the order of the maintenance run, if it is for the coordinator to lead that now or later. */
+    public Optional<MaintenanceOrder> openOrder() {
+        return maintenanceRun
+                .filter(run -> run.runner().equals(Maintenance.CLUSTER))
+                .flatMap(run -> maintenanceLead.order());
+    }
+
+    public ClusterSettings withRules(List<AffinityRule> rules) {
+        return ClusterSettingsBuilder.builder(this).rules(rules).build();
+    }
+
+    /** Returns the delay after this many attempts, doubling from {@link #retryDelay} up to a minute. */
+    public Duration delayAfter(int attempts) {
+        return new BackOff(retryDelay, Duration.ofMinutes(1)).after(attempts);
+    }
+}

@@ -1,0 +1,178 @@
+package io.drover.model.settings;
+
+import io.drover.model.TimeOrder;
+import io.drover.model.text.DurationText;
+import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
+
+/**
+ * How long a node may run without its voters, and how it self-fences. The same on all nodes.
+ *
+ * <p>Times count from the last renewal that a majority answered. At {@code duration - pauseBefore} the node pauses its
+ * VMs, so that all are paused by {@code duration}. The rest of the cluster may take them over once {@code killTime} and
+ * the margins have also passed. At {@code duration + keepPaused} a node that is still isolated turns off its paused
+ * copies, freeing their storage for the new owners.
+ */
+public record LeaseTerms(
+        @Setting(
+                label = "Length of a lease",
+                byDefault = "12250ms",
+                least = "1ms",
+                most = "1h",
+                help =
+                        "length of the lease that a voter grants with each renewal; follows from lease.blip, and is at least four times lease.renewEvery")
+        Duration duration,
+
+        @Setting(
+                label = "Renew every",
+                byDefault = "500ms",
+                least = "10ms",
+                most = "1m",
+                help = "time between two renewals")
+        Duration renewEvery,
+
+        @Setting(
+                label = "Pause VMs before the end",
+                byDefault = "1s",
+                least = "1ms",
+                most = "1h",
+                help = "how long before its lease expires a node begins to pause its VMs")
+        Duration pauseBefore,
+
+        @Setting(
+                label = "Keep VMs paused for",
+                byDefault = "6s",
+                most = "7d",
+                help = "how long after the end a paused VM is kept for a resume without a restart")
+        Duration keepPaused,
+
+        @Setting(
+                label = "Time to turn VMs off",
+                byDefault = "1s",
+                least = "1ms",
+                most = "1h",
+                help = "the longest that turning a VM off by force may take")
+        Duration killTime,
+
+        @Setting(
+                label = "Margin for timers",
+                byDefault = "100ms",
+                most = "1m",
+                help = "added to every wait, for timers that fire late")
+        Duration granularity,
+
+        @Setting(
+                label = "Clock drift",
+                byDefault = "500",
+                most = "100000",
+                help = "how far a monotonic clock may run from real time, in millionths")
+        int driftPpm) {
+
+    public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
+
+    /** The terms of a new cluster. */
+    public static final LeaseTerms DEFAULTS = SETTINGS.defaults();
+
+    /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
+    public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
+
+    /** The time that the first renewal after an outage may take, with a new connection. */
+    private static final Duration RECONNECTING = Duration.ofMillis(250);
+
+    /**
+     * Checks that the values fit each other.
+     *
+     * @throws IllegalArgumentException if they do not
+     */
+    public LeaseTerms {
+        if (duration.compareTo(shortest(renewEvery)) < 0) {
+            throw new IllegalArgumentException("lease.duration: " + DurationText.format(duration)
+                    + " (expected: at least four times lease.renewEvery, so "
+                    + DurationText.format(shortest(renewEvery)) + ")");
+        }
+        if (pauseBefore.compareTo(earliestPause(duration, renewEvery)) > 0) {
+            throw new IllegalArgumentException("lease.pauseBefore: " + DurationText.format(pauseBefore)
+                    + " (expected: to leave at least two renewals, so at most "
+                    + DurationText.format(earliestPause(duration, renewEvery)) + ")");
+        }
+    }
+
+    private static Duration shortest(Duration renewEvery) {
+        return renewEvery.multipliedBy(4);
+    }
+
+    private static Duration earliestPause(Duration duration, Duration renewEvery) {
+        return duration.minus(renewEvery.multipliedBy(2));
+    }
+
+    /** Returns how long after its last renewal a node begins to pause its VMs. */
+    public Duration pausesAfter() {
+        return duration.minus(pauseBefore);
+    }
+
+    /** Returns the longest outage that pauses no VM; zero if any may. */
+    @Setting(
+            label = "Outage that passes unnoticed",
+            byDefault = "10s",
+            most = "50m",
+            help =
+                    "the longest outage of a network or an agent that no VM notices; sets lease.duration, and a failover takes about 3 s longer")
+    public Duration blip() {
+        return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundBlip()));
+    }
+
+    /** Returns terms with the lease that this {@link #blip} needs. */
+    public LeaseTerms withBlip(Duration blip) {
+        return withDuration(TimeOrder.longer(blip.plus(aroundBlip()).plus(pauseBefore), shortest(renewEvery)));
+    }
+
+    /** An outage may begin just before a renewal, and end just after another. */
+    private Duration aroundBlip() {
+        return renewEvery.plus(renewEvery).plus(RECONNECTING);
+    }
+
+    private LeaseTerms withDuration(Duration length) {
+        return new LeaseTerms(length, renewEvery, pauseBefore, keepPaused, killTime, granularity, driftPpm);
+    }
+
+    /** Returns the time after which a renewal counts as missed rather than late. */
+    public Duration missedAfter() {
+        return Duration.ofNanos(renewEvery.toNanos() * 3 / 2);
+    }
+
+    /** Returns these terms, taking the larger of the two for each value that other nodes must wait out. */
+    public LeaseTerms orLonger(LeaseTerms other) {
+        return new LeaseTerms(
+                TimeOrder.longer(duration, other.duration),
+                renewEvery,
+                pauseBefore,
+                keepPaused,
+                TimeOrder.longer(killTime, other.killTime),
+                TimeOrder.longer(granularity, other.granularity),
+                Math.max(driftPpm, other.driftPpm));
+    }
+
+    /**
+     * Returns the valid terms nearest to stored values, which may predate the limits. They may be shorter than what
+     * voters still promise; a node uses the shorter of the two.
+     *
+     * @param stored by name; an absent value is that of {@link #UNSTORED}
+     */
+    public static LeaseTerms stored(Map<String, Object> stored) {
+        Map<String, Object> values = SETTINGS.values(UNSTORED);
+        values.remove("lease.blip");
+        values.putAll(SETTINGS.nearest(stored));
+        Duration renewEvery = time(values, "lease.renewEvery");
+        Duration duration = TimeOrder.longer(time(values, "lease.duration"), shortest(renewEvery));
+        values.put("lease.duration", duration);
+        values.put(
+                "lease.pauseBefore",
+                TimeOrder.shorter(time(values, "lease.pauseBefore"), earliestPause(duration, renewEvery)));
+        return SETTINGS.with(UNSTORED, values);
+    }
+
+    private static Duration time(Map<String, Object> values, String name) {
+        return (Duration) Objects.requireNonNull(values.get(name));
+    }
+}

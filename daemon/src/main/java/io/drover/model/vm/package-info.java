@@ -1,0 +1,5 @@
+/** A VM's specification, record and state. */
+@NullMarked
+package io.drover.model.vm;
+
+import org.jspecify.annotations.NullMarked;

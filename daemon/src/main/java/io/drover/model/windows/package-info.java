@@ -1,0 +1,5 @@
+/** A Windows failover cluster, as Drover sees it. */
+@NullMarked
+package io.drover.model.windows;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,118 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.NodeId;
+import io.drover.model.maintenance.DrainPolicy;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationState;
+import io.drover.model.problem.RequestError;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What an operator may ask under each degree of care. */
+class ProtectionLevelsTest {
+    private final ClusterModel cluster = ClusterModel.of(3);
+
+    ProtectionLevelsTest() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE));
+    }
+
+    private static VmSpec only(ProtectionLevel care, String name) {
+        return Specs.of(name, 4).withCare(care).withUnleased(true);
+    }
+
+    @Test
+    void nothingTouchesAWatchedVm() {
+        cluster.running(only(ProtectionLevel.WATCHED, "db"), "hv1").ticks(2);
+
+        for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
+            RequestError problem = cluster.refused(request);
+            assertThat(problem.why()).isEqualTo("it is only watched");
+            assertThat(problem.remedies()).containsExactly("drover vm set db care=moved");
+        }
+    }
+
+    @Test
+    void aLowerDegreeEndsTheRelianceOnTheLeaseAtOnceAndOnlyTheOwnerBeginsIt() {
+        cluster.running("db", "hv1", 4);
+
+        cluster.ask(Requests.set("db", "care", "moved"));
+        assertThat(cluster.vm("db").spec().isUnleased()).isTrue();
+
+        cluster.ask(Requests.set("db", "care", "protected"));
+        assertThat(cluster.vm("db").spec().isProtected()).isTrue();
+        assertThat(cluster.vm("db").spec().isUnleased()).isTrue();
+    }
+
+    @Test
+    void aVmThatCannotFailOverIsNotCalledProtected() {
+        VmTraits pinned = new VmTraits("HV1", 0, List.of(MobilityLimit.ASSIGNED_DEVICE), List.of(), 0);
+        cluster.running(only(ProtectionLevel.MOVED, "gpu").withTraits(pinned), "hv1");
+
+        assertThat(cluster.refused(Requests.set("gpu", "care", "protected")).why())
+                .isEqualTo("it can only be moved, because it has a device of its host (DDA)");
+    }
+
+    @Test
+    void aClusterThatAdmitsOlderVersionsKeepsEveryVmProtected() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.CARE - 1))
+                .running("db", "hv1", 4);
+
+        assertThat(cluster.refused(Requests.set("db", "care", "watched")).remedies())
+                .containsExactly("once all nodes run this version: drover upgrade commit");
+    }
+
+    @Test
+    void aMovedVmLeavesItsDeadHostOnlyOnAnOperatorsWord() {
+        cluster.running(only(ProtectionLevel.MOVED, "db"), "hv2")
+                .running("web", "hv2", 4)
+                .ticks(2);
+        cluster.host("hv2").powerOff();
+
+        assertThat(cluster.ticks(30).nodeOf("web")).isNotEqualTo("hv2");
+        assertThat(cluster.vm("db").phase()).isEqualTo(new Phase.Placed(new NodeId("hv2"), 1));
+        assertThat(VmStates.of(cluster.vm("db"), cluster.view()).message()).contains("drover node confirm-dead hv2");
+
+        cluster.ask(Requests.confirmDead("hv2", false));
+        assertThat(cluster.ticks(10).vm("db").phase()).isInstanceOf(Phase.Stopped.class);
+
+        cluster.end(cluster.begin(Requests.start("db")));
+        assertThat(cluster.nodeOf("db")).isNotEqualTo("hv2");
+    }
+
+    @Test
+    void vmsThatDroverDoesNotMoveFailADrainUnlessTheyMayStay() {
+        cluster.running(only(ProtectionLevel.WATCHED, "db"), "hv1").running("web", "hv1", 4);
+        cluster.host("hv1").guest("stranger", GuestState.RUNNING, 2);
+        cluster.ticks(2);
+
+        Operation drain = cluster.end(cluster.begin(Requests.drain("hv1")));
+
+        assertThat(drain.state()).isEqualTo(OperationState.FAILED);
+        assertThat(drain.message())
+                .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
+
+        Request again = new Request.Drain(
+                Requests.ADMIN,
+                new NodeId("hv1"),
+                Optional.empty(),
+                Optional.empty(),
+                new DrainPolicy(false, true, Immovable.FAIL));
+        assertThat(cluster.end(cluster.begin(again)).state()).isEqualTo(OperationState.COMPLETED);
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
+    }
+}

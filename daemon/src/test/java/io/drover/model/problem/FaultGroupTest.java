@@ -1,0 +1,47 @@
+package io.drover.model.problem;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.node.NodeState;
+import io.drover.model.vm.VmState;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class FaultGroupTest {
+    private static final NodeId HV2 = new NodeId("hv2");
+
+    private static Fault unseen(String vm) {
+        return FaultCatalog.ofVm(FaultKind.VM_UNMONITORED, new VmId(vm), VmState.UNMONITORED, "")
+                .affecting(List.of(HV2), List.of());
+    }
+
+    @Test
+    void aDeadHostIsOneCauseAndVmsWithOneComplaintAreAnother() {
+        List<FaultGroup> groups = FaultGroup.of(List.of(
+                FaultCatalog.vmUnsafe(new VmId("a"), "no room"),
+                FaultCatalog.weakQuorum(0, List.of(HV2), "2 of 3 voters answer"),
+                FaultCatalog.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.ISOLATED, ""),
+                unseen("web1"),
+                unseen("web2"),
+                FaultCatalog.vmUnsafe(new VmId("b"), "no room")));
+
+        assertThat(groups).map(FaultTitles::of).containsExactly("hv2 is out of contact", "2 VMs could not fail over");
+        assertThat(FaultTitles.effects(groups.get(0)))
+                .containsExactly("One more failure would stop the cluster", "2 VMs are out of sight");
+        assertThat(groups).map(FaultGroup::vms).containsExactly(List.of("web1", "web2"), List.of("a", "b"));
+    }
+
+    @Test
+    void aVmThatWaitsSinceItsHostDiedBelongsToThatHost() {
+        List<FaultGroup> groups = FaultGroup.of(List.of(
+                FaultCatalog.ofNode(FaultKind.NODE_DOWN, HV2, NodeState.DOWN, "")
+                        .because(Cause.HOST_DOWN)
+                        .affecting(List.of(), List.of(new VmId("orphan"))),
+                FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("orphan"), VmState.OFF, ""),
+                FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("other"), VmState.FAILED, "")));
+
+        assertThat(groups).map(FaultTitles::of).containsExactly("hv2 is down", "other is down");
+    }
+}
