@@ -76,7 +76,8 @@ class DrainClientsTest {
     void powerShellSetsEveryFieldFromAParameter() throws IOException {
         String cmdlet = function("deploy/windows/Drover/lib/Changing.ps1", "Suspend-DroverNode");
 
-        assertThat(matches(cmdlet, "(\\w+) = \\$[A-Z]")).containsExactlyInAnyOrderElementsOf(OPTIONS);
+        assertThat(matches(cmdlet, "(\\w+) = (?:Resolve-Duration .* -Value )?\\$[A-Z]"))
+                .containsExactlyInAnyOrderElementsOf(OPTIONS);
         assertThat(CHOICES).allSatisfy(choice -> assertThat(cmdlet).containsIgnoringCase("'" + choice + "'"));
     }
 
