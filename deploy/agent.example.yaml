@@ -1,7 +1,7 @@
 # Configuration of one Drover agent. Read once, at startup.
 #
 # An error is reported with its line, its column and the valid values, and the agent does not start.
-# Change the names and this file works. Lines starting with ## need something not every host has; remove ## to use them.
+# Change the names before you use this file. Lines starting with ## are optional features; remove ## to enable them.
 # Relative paths are resolved against this file's folder.
 # Durations: 500ms, 6s, 30m, 1h30m, 7d. Sizes: 512MiB, 64GiB (powers of 1024) or 64GB (powers of 1000).
 
@@ -24,27 +24,27 @@ grpc: 0.0.0.0:7443
 # The gRPC address others connect to. Default: the value of grpc, with the machine's name in place of a wildcard.
 advertisedGrpc: hv1.example:7443
 
-# This host's addresses in further networks, where it also answers renewals of leases, at the port of grpc. Default: all
-# its IPv4 addresses if grpc is a wildcard or TLS is required; otherwise none.
+# This host's addresses in secondary heartbeat networks. The agent also answers lease renewals there, on the gRPC port.
+# Default: all of the host's IPv4 addresses if grpc is a wildcard or TLS is required; otherwise none.
 # leaseAddresses: [10.0.1.5]
 
-# Settings that a new cluster starts with, if this agent founds it. Later, use: drover config set
+# Initial cluster settings, used only if this agent creates the cluster. To change them later, use: drover config set
 # initialSettings: {lease.blip: 20s}
 
-# Serves the web page, /metrics, /healthz, /readyz and the JSON pages. Default: 127.0.0.1:7480
+# Listen address for the web UI, the HTTP API, /metrics, /healthz and /readyz. Default: 127.0.0.1:7480
 http: 127.0.0.1:7480
 
 # The HTTP address others connect to. Default: derived from http, as advertisedGrpc is from grpc.
 advertisedHttp: 127.0.0.1:7480
 
-# Mutual TLS on all ports; see SECURITY.md. Without it, everybody who reaches this node controls the cluster.
+# Mutual TLS on all ports; see SECURITY.md. Without TLS, anyone who can reach this node controls the cluster.
 # tls:
-#   # require, or allow and prefer while an open cluster is being closed. Default: require
+#   # require, allow or prefer. Use the last two only while securing an unauthenticated cluster. Default: require
 #   mode: require
 #   # The folder of the keys. The agent writes to it. Default: tls in dataDirectory
 #   directory: /var/lib/drover/tls
 
-# Logins to the page of a closed cluster; see docs/page.md. Default: only by 'drover page' and by client certificates
+# Web UI logins in a secured cluster; see docs/web-ui.md. Default: only 'drover page' links and client certificates
 # page:
 #   # Your organisation's certificate for the name in advertisedHttp: a .pfx file, or PEM. Default: the node's own
 #   certificate: page.pfx
@@ -60,28 +60,28 @@ advertisedHttp: 127.0.0.1:7480
 #     domain: corp.example
 #     # Domain controllers, tried in this order. Default: those that DNS lists
 #     servers: [dc1.corp.example, dc2.corp.example]
-#     # PEM certificates that vouch for the controllers. Default: the authorities that this system trusts
+#     # PEM file of the CAs that issued the domain controllers' certificates. Default: the system's trusted CAs
 #     caFile: corp-ca.pem
-#     # The groups that have each role; at least one is required. Groups within them count too.
+#     # The groups that have each role; at least one is required. Nested groups are included.
 #     administrators: [Hyper-V Admins]
 #     operators: [Service Desk]
 #     viewers: [Domain Users]
 
-# The coordination service. Either connect or embedded is required.
+# ZooKeeper stores the cluster database. Either connect or embedded is required.
 zookeeper:
-  # The cluster's own ensemble: host:port for each server.
+  # An existing ZooKeeper ensemble that you manage: host:port for each server.
   # connect: zk1:2181,zk2:2181,zk3:2181
 
-  # How long ZooKeeper keeps a silent node's session, and with it the coordinator's role: 2s to 60s. Default: 5s
-  # The cluster's setting failover.suspectAfter decides when a silent node is suspected.
+  # How long an unresponsive node keeps its ZooKeeper session and, if elected, stays coordinator: 2s to 60s. Default: 5s
+  # The cluster setting failover.suspectAfter determines when an unresponsive node is suspected to have failed.
   sessionTimeout: 5s
 
   # An ensemble server that this agent runs and supervises. connect is then derived from servers.
   embedded:
     # ID of this node's server, 1 to 255.
     id: 1
-    # Lets the ensemble choose up to five of the nodes that set this to run their servers, and replace this one once its
-    # node has been down this long: 5s to 365d. Allow for a reboot. Default: the server always runs.
+    # Another node replaces this server after this node has been down this long: 5s to 365d. Allow time for a reboot.
+    # Up to five of the nodes with this key run a server. Default: this server always runs, and is never replaced.
     # replaceAfter: 15m
     # All servers of the ensemble, the same on all nodes. Each listens only on its host's address, or on all addresses
     # if its machine resolves that name to loopback, as Debian does in /etc/hosts, or to several addresses, as Windows does.
@@ -92,11 +92,11 @@ zookeeper:
 
 # The hypervisor. Required.
 hypervisor:
-  # qemu, hyperv, or simulated (guests that only pretend to run, for trying Drover out).
+  # qemu, hyperv, or simulated (no real VMs; for trying Drover out).
   type: qemu
   # The executable: a name on the PATH or an absolute path. Default: qemu-system-x86_64
   binary: qemu-system-x86_64
-  # Folder for the sockets, logs and definitions of this node's guests. Required.
+  # Folder for the sockets, logs and configuration files of this node's guests. Required.
   directory: /var/lib/drover/qemu
   # kvm (fast), tcg (emulation, works everywhere) or auto (kvm where it works). Default: tcg
   accelerator: auto
@@ -104,11 +104,11 @@ hypervisor:
   migrationHost: hv1.example
   # Total memory available to guests. Default: the machine's memory
 ##  memory: 64GiB
-  # For all types: the folder on the host's own disks for VMs without shared storage. They take their files from one
-  # host's folder to another's when they move. Default: none, so such VMs stay
+  # For all types: a local folder for VMs without shared storage. A migration moves the files of such a VM to the
+  # destination host's localFolder. Default: none, so these VMs stay on their host
   # localFolder: /srv/vms
-  # For all types: the only folders besides localFolder that a move may put files into on this host. Default: any but
-  # Drover's own and those that may not survive a reboot
+  # For all types: the folders on this host, besides localFolder, that a storage migration may write to. Default: any
+  # folder except Drover's own folders and those that may not survive a reboot
   # moveTargets: [/srv/vms, /srv/fast]
   #
   # With type: simulated the keys are directory (required; shared by the simulated hosts), memory (required) and
@@ -122,7 +122,7 @@ hypervisor:
   #                      and passwordFile) or basic (user and passwordFile; for tests)
   # trustedCertificates  PEM file of the CAs trusted for the host's certificate; default: the system's CAs
   # migrationHost        name by which other hosts reach this one; default: its own full name
-  # folders              list of folders to search for VMs left by a dead host, such as '\\fs\vms'
+  # folders              list of folders to search for the VMs of a failed host, such as '\\fs\vms'
   # switches             maps the switch names that VMs use to this host's virtual switches: {Old: New}
   # fileServers          maps the server names in paths to their WinRM addresses: {fs: fs.corp.example}. Drover has these
   #                      servers close a fenced host's files over WinRM. Default: none, so failover.closeHandles applies
@@ -136,15 +136,15 @@ hypervisor:
 # Host memory that is never given to VMs. Default: 512MiB
 memoryReserve: 2GiB
 
-# Whether the built-in probes run. docs/health.md lists them. Default: true
+# Whether the built-in health checks run. docs/health.md lists them. Default: true
 builtInProbes: true
 
-# This node's own health probes, and changes to built-in ones. Default: none
+# Custom health checks for this node, and changes to built-in checks. Default: none
 #
-# name      unique; required. With the name of a built-in probe and no type, the entry changes only what it names.
-# type      command, disk, memory or hypervisor; or the name of another built-in probe, except folder-1 and so on
-# mode      act: it may have the node evacuated; report: it is at most a warning; off
-# worst     another way to say the mode: critical for act, or warning for report
+# name      unique; required. An entry with a built-in check's name and no type overrides only the keys that it sets.
+# type      command, disk, memory or hypervisor; or the name of another built-in check, except folder-1 and so on
+# mode      act: a failed check can evacuate the host; report: a failed check is only a warning; off: disabled
+# worst     an alternative to mode: critical means act, and warning means report
 # interval  time between the starts of two checks, 100ms to 1h
 # timeout   a check that takes longer counts as critical for the first four types, and otherwise as a warning;
 #           at most the interval
@@ -152,9 +152,10 @@ builtInProbes: true
 # window    number of recent checks considered, 1 to 100
 # holdOff   how long every check must be better before the level improves, 0s to 1d
 #
-# For the first four types the defaults are act, 10s, 5s, 3 of 4, and 30s. The others have those of the built-in probe.
+# For the first four types, the defaults are mode act, interval 10s, timeout 5s, failures 3, window 4 and holdOff 30s.
+# The other types use the defaults of their built-in check.
 ##probes:
-  # Empties the host when one of its own disks fails.
+  # Evacuates the host when one of its local disks fails.
 ##  - {name: disks, mode: act}
 
   # A program: exit code 0 healthy, 1 warning, 2 critical, 3 fatal. Its first line of output is shown as the evidence.
@@ -172,31 +173,33 @@ builtInProbes: true
   # Under systemd the folder has to be in the unit's ReadWritePaths=.
 ##  - {name: data, type: disk, path: /data, warningBelow: 10%, criticalBelow: 5%}
 
-  # Checks free host memory. This entry replaces the built-in probe. Defaults: 5% and 2%
+  # Checks free host memory. This entry replaces the built-in check. Defaults: 5% and 2%
 ##  - {name: memory, type: memory, warningBelow: 4%, criticalBelow: 1%}
 
-# The only commands that "drover maintenance start" and the maintenance window can have this agent run, under its own
-# account and without a shell. "Install-Drover.ps1 -WindowsUpdate" and "drover-update --enable" write this section.
+# The commands that update and reboot this host in a rolling update. The cluster cannot request any other command.
+# The agent runs them under its own account, without a shell.
+# "Install-Drover.ps1 -WindowsUpdate" and "drover-update --enable" write this section.
 # Default: the cluster cannot update this host
 ##maintenance:
-  # Exits with 0, or with 3010 or 194 if the host then needs a reboot. It may be run again. Required.
+  # Must exit with 0, or with 3010 or 194 if the host needs a reboot, and must be safe to run again. Required.
 ##  update: [/usr/bin/drover-update, update]
-  # Orders the reboot, and exits with 0 before it begins. Required.
+  # Must schedule the reboot, and exit with 0 before the reboot begins. Required.
 ##  reboot: [/usr/bin/drover-update, reboot]
 
-# Whom to tell when "drover status" lists a problem, and when it is over. Give this section to at least three nodes, the
-# witness included: of those that share a target's name, one sends. "drover notify test FILE" tries it. Default: nobody
+# Sends a notification when a problem appears in "drover status", and when it is resolved. Add this section to at least
+# three nodes, including the witness. If several nodes have a target with the same name, only one of them sends to it.
+# Test the section with "drover notify test FILE". Default: no notifications
 ##notifications:
-  # How long a problem must last, or be gone, before it is told: 1s to 1h. Default: 15s
+  # How long a problem must persist, or stay resolved, before a notification is sent: 1s to 1h. Default: 15s
 ##  after: 15s
 
-  # At most eight. Failed messages are tried again after 2 seconds, then less often, down to every 5 minutes.
+  # At most eight targets. A failed message is retried after 2 seconds, then at growing intervals of up to 5 minutes.
   # Files with secrets have one line, and only their owner may have permissions (0600).
   #
   # name      unique; required
   # type      webhook or email; required
   # severity  warning (default) for all problems, or critical for lost nodes, VMs, quorum and fencing
-  # caFile    PEM certificates that vouch for the server; default: the authorities that this system trusts
+  # caFile    PEM file of the CAs trusted for the server's certificate; default: the system's trusted CAs
   # proxy     host:port of an HTTP proxy that needs no login, for webhooks and tokens; default: none
 ##  targets:
     # Posts JSON: title, text, cluster, sender, at, and the lists begun and over of {kind, subject, severity, text}.
@@ -221,32 +224,33 @@ builtInProbes: true
       # Default: no login
 ##      user: drover
 ##      passwordFile: mail.password
-      # For Microsoft 365, which takes no passwords: user is the mailbox, and passwordFile has the secret of an
+      # For Microsoft 365, which requires OAuth: user is the mailbox, and passwordFile contains the secret of an
       # application with the permission SMTP.SendAsApp. Exchange also needs its service principal, a mailbox permission
-      # and SMTP AUTH (see docs/operate.md). A relay connector needs neither this nor a login. Default: none
+      # and SMTP AUTH (see docs/monitoring.md). A relay connector needs neither OAuth nor a login. Default: none
 ##      oauth:
 ##        tokenUrl: https://login.microsoftonline.com/TENANT/oauth2/v2.0/token
 ##        clientId: 00000000-0000-0000-0000-000000000000
 ##        scope: https://outlook.office365.com/.default
 
-  # Sends this node's events to a syslog server: UDP, RFC 5424, facility daemon. What a person asked for has the message
-  # ID "audit". Under systemd, the journal has the events anyway. Default: none
+  # Sends this node's events to a syslog server: UDP, RFC 5424, facility daemon. User actions have the message ID
+  # "audit". Under systemd, the events are always written to the journal too. Default: none
 ##  syslog: logs.example:514
 
   # Writes this node's events to the Application log, with the source Drover. The event ID is 100 for information, 200
-  # for a warning and 300 for an error, plus 1 if a person asked for it. Default: false
+  # for a warning and 300 for an error, plus 1 for a user action. Default: false
 ##  windowsEventLog: false
 
-# A timer outside the operating system that resets this host if its guard hangs. For setup and the allowed timeout,
-# see docs/install.md. Default: none
+# Linux only: a hardware watchdog, which resets this host if the watchdog process hangs. For setup and the allowed
+# timeout, see docs/install.md. Default: none
 # watchdog:
 #   # The watchdog device. Default: /dev/watchdog
 #   device: /dev/watchdog
 #   # The timeout after which the device is set up to reset the host: 1s to 1m. Required.
 #   timeout: 3s
 
-# How to power off other nodes when they fail. A node is proved dead as soon as its devices report it off; otherwise the
-# cluster waits for its lease to expire. This section may be the same on all nodes: a node never powers itself off.
+# Fencing devices, which power off failed hosts; see docs/fencing.md. A host is fenced as soon as its devices report
+# that it is off. Without a device, the cluster waits for the host's lease to expire. This section may be the same on
+# all nodes, because a node never powers itself off.
 # Default: no devices
 ##fencing:
   # How long one level's devices have to report the node off before the next level is tried: 1s to 5m.
@@ -261,7 +265,7 @@ builtInProbes: true
   # timeout  how long one request to the device may take, 1s to 5m. Default: 10s with redfish, 30s with fenceagent
 ##  nodes:
 ##    node2:
-      # A baseboard management controller with Redfish.
+      # A baseboard management controller (BMC) with Redfish.
 ##      - level: 1
 ##        type: redfish
 ##        timeout: 10s

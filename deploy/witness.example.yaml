@@ -1,24 +1,24 @@
-# Configuration of a witness: the third voter of a two-node cluster, on a separate machine that runs no VMs. It also
-# runs the third ensemble server, so the cluster survives the loss of either node or of the witness. Start it with
+# Configuration of a witness: the third voter of a two-host cluster, on a separate machine that runs no VMs. It also
+# runs the third ZooKeeper server, so the cluster survives the loss of either host or of the witness. Start it with
 #
 #   drover witness --config FILE
 #
 # The keys are described in agent.example.yaml. Those that only a VM host or a coordinator needs
-# (hypervisor, memoryReserve, fencing, watchdog, a probe of type hypervisor) are rejected.
+# (hypervisor, memoryReserve, fencing, watchdog, a health check of type hypervisor) are rejected.
 #
-# The machine may be small and may do other work. It must not share a point of failure with either node:
-# power, a switch or, above all, the node itself, as a VM in the cluster would.
+# The machine may be small and may do other work. It must not share a point of failure, such as a power supply or
+# a switch, with either host. In particular, do not run the witness in a VM on one of the two hosts.
 
-# Name of the cluster, the same as on the nodes.
+# Name of the cluster, the same as on the hosts.
 cluster: prod-a
 
-# The witness's name, which must differ from the nodes' names.
+# The witness's name, which must differ from the hosts' names.
 node: witness1
 
 # A witness votes and runs no VMs. Default: node
 role: witness
 
-# Folder where the witness stores its promises. Use a disk that survives a reboot: a voter that loses this data
+# Folder where the witness stores its voting state. Use a disk that survives a reboot: a voter that loses this data
 # does not vote until it has been admitted again.
 dataDirectory: /var/lib/drover
 

@@ -94,7 +94,7 @@ find_jar() {
             "Build it: cd ${root%/*} && mvn -q -DskipTests package"
     else
         fail "incomplete installation: there is no $root/lib/$jar.jar." \
-            "Install Drover anew, or run $program from a checkout."
+            "Reinstall Drover, or run $program from a checkout."
     fi
     # Made by drover-archive, one for each service and one for all commands ("command"): $archives-SERVICE.jsa. The name
     # holds the exact Java that they are good for.

@@ -117,6 +117,6 @@ if exist "%checkout%\pom.xml" (
     >&2 echo   Build it: in %checkout%, run mvn -q -DskipTests package
 ) else (
     >&2 echo %DROVER_PROGRAM%: incomplete installation: there is no %root%\lib\%DROVER_JAR%.jar.
-    >&2 echo   Install Drover anew, or run %DROVER_PROGRAM% from a checkout.
+    >&2 echo   Reinstall Drover, or run %DROVER_PROGRAM% from a checkout.
 )
 exit /b 2

@@ -24,16 +24,16 @@ show_counters() {
         [[ -e $work/seen.json.ready ]] || die "the guests cannot be observed"
     fi
 
-    say "draining node1: its guests move, and run on"
+    say "draining node1: its VMs are live migrated to the other hosts"
     run "$drover" node drain node1 --wait --yes --reason quickstart
     "$drover" status
-    say "taking node1 back, with its guests"
+    say "resuming node1, with immediate failback of its VMs"
     run "$drover" node resume node1 --failback immediate --wait --yes --reason quickstart
     show_healthy_cluster
 
     if [[ $hypervisor == qemu ]]; then
         stop_observer
-        say "what the guests themselves lived through, against what Drover reports"
+        say "comparing the interruptions measured in the guests with Drover's reports"
         run "$sim" verify --observation "$work/seen.json" --agent "${DROVER_AGENTS%%,*}" --guests 6
     else
         say "the guests were simulated: nothing was measured"

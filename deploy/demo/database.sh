@@ -109,7 +109,7 @@ show_database() {
     echo "a client writes to $guest_address every 5 ms, over one connection"
     add_row EVENT "LONGEST SILENCE" "CONNECTIONS BROKEN" "ACKNOWLEDGED WRITES LOST"
 
-    say "draining node1: the guest moves, and runs on"
+    say "draining node1: the VM is live migrated to another host"
     run "$drover" node drain node1 --wait --yes --reason quickstart
     expect_guest_to_have_left node1
     hear_client "host drained" 0
@@ -117,7 +117,7 @@ show_database() {
     await is_healthy || die "the cluster did not become healthy: $(cat "$work/status")"
 
     killed=$host
-    say "killing $killed: once its lease of $lease has run out, the guest boots elsewhere"
+    say "killing $killed: when its lease of $lease expires, the VM fails over to another host"
     kill_host "$killed" "$qemu"
     hear_client "host killed" 1
     expect_guest_to_have_left "$killed"

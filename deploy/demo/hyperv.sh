@@ -59,39 +59,40 @@ show_hyperv() {
     count=$(wc -w <<<"$own")
     [[ $count -gt 0 ]] || die "node1 runs no VM"
 
-    say "draining node1: its VMs move live"
+    say "draining node1: its VMs are live migrated to the other hosts"
     run "$drover" node drain node1 --wait --yes --reason quickstart
     expect_all_to_run 0
     has_no_vms node1 || fail "node1 still has VMs"
-    say "taking node1 back, with its VMs"
+    say "resuming node1, with immediate failback of its VMs"
     run "$drover" node resume node1 --failback immediate --wait --yes --reason quickstart
     expect_all_to_run 0
     [[ $(vms_on node1 RUNNING) == "$own" ]] || fail "node1 did not get $own back"
     await is_healthy || die "the cluster did not become healthy: $(cat "$work/status")"
 
-    say "node1 loses its power: once its lease of $lease has run out, its VMs boot elsewhere"
+    say "node1 loses power: when its lease of $lease expires, its VMs fail over to the other hosts"
     begun=$SECONDS
     kill_host node1
     switch_power off node1
-    await all_vms_run || die "the VMs of node1 run nowhere: $("$drover" status 2>&1)"
+    await all_vms_run || die "the VMs of node1 did not fail over: $("$drover" status 2>&1)"
     took=$((SECONDS - begun))
     expect_all_to_run "$count"
 
-    say "node1 returns, removes its stale registrations by itself, and takes its VMs again"
+    say "node1 restarts, and Drover removes its stale registrations automatically"
     switch_power on node1
     start_host node1
     await has_no_vms node1 || fail "node1 keeps its stale registrations"
     await is_healthy || fail "the cluster did not become healthy by itself"
+    say "this script now migrates the VMs back to node1, with 'drover vm migrate'"
     for vm in $own; do
         run "$drover" vm migrate "$vm" --to node1 --wait --yes --reason quickstart
     done
     expect_all_to_run "$count"
-    [[ $(vms_on node1 RUNNING) == "$own" ]] || fail "node1 did not take $own again"
+    [[ $(vms_on node1 RUNNING) == "$own" ]] || fail "$own did not migrate back to node1"
     show_healthy_cluster
 
     [[ -z $failed ]] || return 0
-    say "what the guests' own disks say"
-    echo "host drained   $count VMs moved, none restarted"
-    echo "host died      $count VMs ran elsewhere after $took s; none ran twice, none lost a write"
-    echo "host returned  $count VMs moved back, none restarted"
+    say "results, verified against the guests' disks"
+    echo "host drained   $count VMs live migrated, none restarted"
+    echo "host failed    $count VMs failed over in $took s; no split brain, no lost writes"
+    echo "host returned  $count VMs migrated back by this script, none restarted"
 }

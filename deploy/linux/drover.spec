@@ -14,7 +14,7 @@ Suggests: qemu-img, edk2-ovmf
 Requires(post): /usr/sbin/useradd
 
 %description
-Drover moves virtual machines off drained hosts, and restarts those of dead ones.
+Drover live migrates virtual machines off drained hosts, and fails them over when a host fails.
 
 %install
 cp -a %{staged}/. %{buildroot}

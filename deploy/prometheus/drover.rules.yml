@@ -7,7 +7,7 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No agent answers Prometheus'
+          summary: 'Prometheus cannot reach any agent'
           description: 'Check the hosts, the network and the certificate of Prometheus.'
 
       - alert: DroverNoCoordinator
@@ -15,24 +15,24 @@ groups:
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'No agent that Prometheus reaches is the coordinator'
-          description: 'Without one, no VM fails over. Run "drover status", and bring back a majority of the nodes.'
+          summary: 'None of the reachable agents is the coordinator'
+          description: 'VMs cannot fail over without a coordinator. Run "drover status", and bring a majority of the nodes online.'
 
       - alert: DroverNoQuorum
         expr: max by (job, subject) (drover_problem{kind="no_quorum"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'Too few voters answer'
-          description: 'VMs pause when their leases end. "drover quorum show" names the voters to bring back.'
+          summary: 'The cluster has lost quorum'
+          description: 'Highly available VMs are paused when the leases expire. Run "drover quorum show", and bring the unresponsive voters online.'
 
       - alert: DroverFencingOnHold
         expr: max by (job, subject) (drover_problem{kind="fencing_on_hold"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'A silent node is not fenced'
-          description: 'Its VMs are not restarted. "drover status" says why.'
+          summary: 'An unresponsive node has not been fenced'
+          description: 'The VMs of the node cannot fail over yet. Run "drover status" for the reason.'
 
       - alert: DroverNodeDown
         expr: max by (job, subject) (drover_problem{kind="node_down"})
@@ -47,8 +47,8 @@ groups:
         for: 2m
         labels: {severity: critical}
         annotations:
-          summary: 'VM {{ $labels.subject }} should run, and does not'
-          description: '"drover vm explain" says why.'
+          summary: 'VM {{ $labels.subject }} is down'
+          description: 'The VM should be running. Run "drover vm explain" for the reason.'
 
       - alert: DroverFencingDeviceFails
         expr: |
@@ -59,16 +59,16 @@ groups:
           ) > 0
         labels: {severity: warning}
         annotations:
-          summary: 'Fencing device {{ $labels.device }} did not take an order'
-          description: 'Failovers wait for the lease instead. "drover events" has the answer of the device.'
+          summary: 'A request to fencing device {{ $labels.device }} failed'
+          description: 'Failovers wait for the lease to expire instead. Run "drover events" to see the error from the device.'
 
       - alert: DroverStorageLost
         expr: max by (job, subject) (drover_problem{kind="storage_lost"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'Storage {{ $labels.subject }} is not reached'
-          description: '"drover status" names the hosts that have lost it.'
+          summary: 'Storage {{ $labels.subject }} is unreachable'
+          description: 'Run "drover status" to see which hosts are affected.'
 
       - alert: DroverStorageUnknown
         expr: max by (job, subject) (drover_problem{kind="storage_unknown"})
@@ -76,15 +76,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Storage {{ $labels.subject }} cannot be checked'
-          description: '"drover status" names the hosts, and says whether access is denied.'
+          description: 'Run "drover status" to see which hosts are affected, and whether access is denied.'
 
       - alert: DroverVmHung
         expr: max by (job, subject) (drover_problem{kind="vm_hung"})
         for: 1m
         labels: {severity: critical}
         annotations:
-          summary: 'VM {{ $labels.subject }} is silent or stalled'
-          description: '"drover status" says why, and whether it will be reset.'
+          summary: 'VM {{ $labels.subject }} is unresponsive or Paused-Critical'
+          description: 'Run "drover status" for the reason, and to see whether the VM will be reset.'
 
       - alert: DroverVmPaused
         expr: max by (job, subject) (drover_problem{kind="vm_paused"})
@@ -92,15 +92,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'VM {{ $labels.subject }} is paused or saved'
-          description: 'Resume it, or tell the cluster with "drover vm stop".'
+          description: 'Resume the VM. If it should not be running, run "drover vm stop".'
 
       - alert: DroverVmUnsafe
         expr: max by (job, subject) (drover_problem{kind="vm_unsafe"})
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'VM {{ $labels.subject }} could not fail over'
-          description: '"drover validate" says what the other hosts lack.'
+          summary: 'VM {{ $labels.subject }} cannot fail over if its host fails'
+          description: 'Run "drover validate" to see why no other host can run the VM.'
 
       - alert: DroverConflictingCopy
         expr: max by (job, subject) (drover_problem{kind="conflicting_copy"})
@@ -108,15 +108,15 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'VM {{ $labels.subject }} has a conflicting copy'
-          description: '"drover status" names both hosts. Turn one copy off, and choose the other with "drover vm keep".'
+          description: 'Run "drover status" to see both hosts. Turn one copy off, and choose the other with "drover vm keep".'
 
       - alert: DroverStaleRegistration
         expr: max by (job, subject) (drover_problem{kind="stale_registration"})
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'A host cannot take a VM back, because of a stale registration: {{ $labels.subject }}'
-          description: '"drover status" says why the host keeps it. Do not run Remove-VM on it.'
+          summary: 'A stale registration prevents a VM from returning to a host: {{ $labels.subject }}'
+          description: 'Run "drover status" to see why the registration has not been removed. Do not remove it with Remove-VM.'
 
       - alert: DroverFencingDeviceTest
         expr: max by (job, subject) (drover_problem{kind="fencing_device"})
@@ -124,7 +124,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The fencing device of node {{ $labels.subject }} fails its test'
-          description: 'Failovers wait for the lease instead. "drover status" has the answer of the device.'
+          description: 'Failovers wait for the lease to expire instead. Run "drover status" to see the error from the device.'
 
       - alert: DroverVmUnmonitored
         expr: max by (job, subject) (drover_problem{kind="vm_unmonitored"})
@@ -132,15 +132,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The state of VM {{ $labels.subject }} is not known'
-          description: 'Its node does not report. Run "drover status".'
+          description: 'The host of the VM is not reporting. Run "drover status".'
 
       - alert: DroverQuorumAtRisk
         expr: max by (job, subject) (drover_problem{kind="quorum_at_risk"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The loss of one more voter stops the cluster'
-          description: '"drover quorum show" names the voters to bring back.'
+          summary: 'The cluster will lose quorum if one more voter fails'
+          description: 'Run "drover quorum show", and bring the unresponsive voters online.'
 
       - alert: DroverQuorumForced
         expr: max by (job, subject) (drover_problem{kind="quorum_forced"})
@@ -148,15 +148,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The quorum is still forced'
-          description: 'Bring the missing nodes back, or remove them.'
+          description: 'Bring the missing nodes online, or evict them.'
 
       - alert: DroverDisarmed
         expr: max by (job, subject) (drover_problem{kind="disarmed"})
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: 'The cluster is still disarmed'
-          description: 'No VM fails over until "drover arm".'
+          summary: 'Automatic failover is still suspended'
+          description: 'No VM fails over until you run "drover arm".'
 
       - alert: DroverClusterStopped
         expr: max by (job, subject) (drover_problem{kind="cluster_stopped"})
@@ -164,15 +164,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The cluster is still stopped'
-          description: 'No VM runs until its hosts have restarted, or until "drover cluster start".'
+          description: 'The VMs stay off until the hosts have restarted, or until you run "drover cluster start".'
 
       - alert: DroverVmKept
         expr: max by (job, subject) (drover_problem{kind="vm_kept"})
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: 'VM {{ $labels.subject }} still waits for its host'
-          description: 'A drain has saved it or shut it down. It runs again after "drover node resume".'
+          summary: 'VM {{ $labels.subject }} is waiting for its host to leave maintenance mode'
+          description: 'A drain saved the VM or shut it down. The VM starts again after "drover node resume".'
 
       - alert: DroverNodeQuarantined
         expr: max by (job, subject) (drover_problem{kind="node_quarantined"})
@@ -180,14 +180,14 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Node {{ $labels.subject }} is quarantined'
-          description: 'It was lost too often. Mend the cause, then run "drover node clear-quarantine".'
+          description: 'The node has failed repeatedly. Fix the cause, then run "drover node clear-quarantine".'
 
       - alert: DroverNodeUnhealthy
         expr: max by (job, subject) (drover_problem{kind="node_unhealthy"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Node {{ $labels.subject }} is unhealthy or takes no VMs'
+          summary: 'Node {{ $labels.subject }} is unhealthy or cannot accept VMs'
           description: 'Run "drover node show {{ $labels.subject }}".'
 
       - alert: DroverDrainFailed
@@ -196,7 +196,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The drain of node {{ $labels.subject }} failed'
-          description: 'VMs are left on it. "drover op list" says why.'
+          description: 'VMs remain on the node. Run "drover op list" for the reason.'
 
       - alert: DroverDrainStuck
         expr: |
@@ -206,16 +206,16 @@ groups:
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'No VM has left node {{ $labels.node }} for 30 minutes of its drain'
-          description: '"drover status" says what the drain waits for.'
+          summary: 'The drain of node {{ $labels.node }} has made no progress for 30 minutes'
+          description: 'Run "drover status" to see what the drain is waiting for.'
 
       - alert: DroverMaintenanceStopped
         expr: max by (job, subject) (drover_problem{kind="maintenance_stopped"})
         for: 1m
         labels: {severity: warning}
         annotations:
-          summary: 'A maintenance run has stopped before its last host'
-          description: '"drover status" says why, and how to go on.'
+          summary: 'A rolling update stopped before all hosts were updated'
+          description: 'Run "drover status" for the reason, and to see how to continue.'
 
       - alert: DroverMaintenanceFailed
         expr: max by (job, subject) (drover_problem{kind="maintenance_failed"})
@@ -223,7 +223,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The update of node {{ $labels.subject }} failed'
-          description: 'It is still out of service. "drover status" says why.'
+          description: 'The node is still in maintenance mode. Run "drover status" for the reason.'
 
       - alert: DroverUpdateMissed
         expr: max by (job, subject) (drover_problem{kind="update_missed"})
@@ -231,15 +231,15 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Node {{ $labels.subject }} was not updated'
-          description: '"drover maintenance status" says why, and when it was last updated.'
+          description: 'Run "drover maintenance status" for the reason and the time of the last update.'
 
       - alert: DroverReplicationFailing
         expr: max by (job, subject) (drover_problem{kind="replication_failing"})
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'The replica of VM {{ $labels.subject }} is not kept current'
-          description: '"drover vm show" says why, and which cmdlet helps.'
+          summary: 'The replication of VM {{ $labels.subject }} is failing'
+          description: 'Run "drover vm show" for the reason and a suggested cmdlet.'
 
       - alert: DroverReplicationUnknown
         expr: max by (job, subject) (drover_problem{kind="replication_unknown"})
@@ -247,47 +247,47 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The replication of VM {{ $labels.subject }} cannot be checked'
-          description: '"drover vm show" says why, and which cmdlet helps.'
+          description: 'Run "drover vm show" for the reason and a suggested cmdlet.'
 
       - alert: DroverRuleBroken
         expr: max by (job, subject) (drover_problem{kind="rule_broken"})
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'Rule {{ $labels.subject }} does not hold'
-          description: '"drover rules list" says why.'
+          summary: 'Rule {{ $labels.subject }} is violated'
+          description: 'Run "drover rules list" for the reason.'
 
       - alert: DroverNoSpareRoom
         expr: max by (job) (drover_problem{kind="no_spare_room"})
         for: 15m
         labels: {severity: warning}
         annotations:
-          summary: 'The room that placement.spareHosts keeps is gone'
-          description: '"drover capacity" says which failure would leave VMs without room.'
+          summary: 'The cluster has less spare capacity than placement.spareHosts requires'
+          description: 'Run "drover capacity" to see which host failures would leave VMs down.'
 
       - alert: DroverNodeAway
         expr: max by (job, subject) (drover_problem{kind="node_away"})
         for: 1h
         labels: {severity: warning}
         annotations:
-          summary: 'Node {{ $labels.subject }} has been away for an hour after its drain'
-          description: 'Start it, or remove it with "drover node remove".'
+          summary: 'Node {{ $labels.subject }} has been offline for an hour after its drain'
+          description: 'Start the node, or evict it with "drover node remove".'
 
       - alert: DroverClockSkew
         expr: max by (job, subject) (drover_problem{kind="clock_skew"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The clock of node {{ $labels.subject }} is off'
-          description: 'Set it, and start the agent there again.'
+          summary: 'The clock of node {{ $labels.subject }} is out of sync'
+          description: 'Correct the clock, and restart the agent on that node.'
 
       - alert: DroverPathBroken
         expr: max by (job, subject) (drover_problem{kind="path_broken"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The way from {{ $labels.subject }} is broken'
-          description: 'Leases are renewed over the other networks. Repair this one before they fail too.'
+          summary: 'The heartbeat network path from {{ $labels.subject }} is down'
+          description: 'Leases are still renewed over the other networks. Repair this network to restore redundancy.'
 
       - alert: DroverNoColdStart
         expr: max by (job, subject) (drover_problem{kind="no_cold_start"})
@@ -295,31 +295,31 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'No VM would start after a power failure'
-          description: '"drover status" says why.'
+          description: 'Run "drover status" for the reason.'
 
       - alert: DroverVmUnprotected
         expr: max by (job, subject) (drover_problem{kind="vm_unprotected"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'VM {{ $labels.subject }} could not fail over'
-          description: '"drover vm show" says what binds it to its host.'
+          summary: 'VM {{ $labels.subject }} is not highly available'
+          description: 'Run "drover vm show" to see the placement constraints that prevent a failover.'
 
       - alert: DroverWindowsCluster
         expr: max by (job, subject) (drover_problem{kind="windows_cluster"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The Windows cluster of node {{ $labels.subject }} needs attention'
-          description: '"drover status" shows its nodes, roles and volumes.'
+          summary: 'The Windows failover cluster of node {{ $labels.subject }} needs attention'
+          description: 'Run "drover status" to see the nodes, roles and volumes of that cluster.'
 
       - alert: DroverNodeTooOld
         expr: max by (job, subject) (drover_problem{kind="node_too_old"})
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Node {{ $labels.subject }} is too old for the cluster'
-          description: 'Upgrade Drover there.'
+          summary: 'The Drover version on node {{ $labels.subject }} is too old for the cluster'
+          description: 'Upgrade Drover on that node.'
 
       - alert: DroverUnreadableRecord
         expr: max by (job, subject) (drover_problem{kind="unreadable_record"})
@@ -334,7 +334,7 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'The status says: {{ $labels.subject }}'
+          summary: 'The cluster reports a problem: {{ $labels.subject }}'
           description: 'Run "drover status".'
 
       - alert: DroverAgentUnreachable
@@ -342,14 +342,14 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations:
-          summary: 'Agent {{ $labels.instance }} does not answer Prometheus'
-          description: 'Check its service, and "http" in its configuration.'
+          summary: 'Prometheus cannot reach agent {{ $labels.instance }}'
+          description: 'Check the agent service, and the "http" address in its configuration.'
 
       - alert: DroverCoordinatorFlaps
         expr: sum by (job) (increase(drover_elections_won_total[15m])) > 3
         labels: {severity: warning}
         annotations:
-          summary: 'The coordinator changes again and again'
+          summary: 'The coordinator is changing frequently'
           description: 'Check the network between the nodes, and the disks of the ZooKeeper servers.'
 
       - alert: DroverMixedVersions
@@ -358,7 +358,7 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'The agents have had different versions for a day'
-          description: '"drover upgrade status" lists them.'
+          description: 'Run "drover upgrade status" to see the version of each node.'
 
       - alert: DroverNotificationsFail
         expr: increase(drover_notifications_total{result="failed"}[10m]) > 0
@@ -366,4 +366,4 @@ groups:
         labels: {severity: warning}
         annotations:
           summary: 'Agent {{ $labels.instance }} cannot send its notifications'
-          description: 'Run "drover notify test" there.'
+          description: 'Run "drover notify test" on that node.'

@@ -1,12 +1,12 @@
 <#
 .SYNOPSIS
-Does all that only a domain administrator can do for a cluster: the agents' account, and the hosts' delegation.
+Prepares Active Directory for a cluster: creates the agents' service account, and configures constrained delegation.
 
 .DESCRIPTION
-Run it where the module ActiveDirectory is installed. It only adds what is missing, so it may be run again, such as with
-a further host. -WhatIf changes nothing.
+Run this script as a domain administrator, on a machine with the ActiveDirectory module. It adds only what is missing,
+so you can run it again, for example to add a host. -WhatIf changes nothing. The script:
 
- 1  creates the domain's root key for managed accounts, if there is none
+ 1  creates the domain's KDS root key for managed accounts, if there is none
  2  creates a group managed service account, whose password only these hosts may retrieve
  3  lets each host delegate to the others for live migration, and to them and the file servers for SMB
 
@@ -17,7 +17,8 @@ Fully qualified names of all hosts of the cluster.
 Fully qualified names of the SMB servers that hold the VMs.
 
 .PARAMETER Account
-The name of the account, without its $. If you change it, give Install-Drover.ps1 its -ServiceAccount.
+The name of the service account, without the trailing $. If you change the name, pass the account to Install-Drover.ps1
+with -ServiceAccount.
 
 .EXAMPLE
 .\Initialize-DroverDomain.ps1 -Hosts hv1.corp.example, hv2.corp.example, hv3.corp.example -FileServer fs.corp.example -WhatIf
@@ -56,7 +57,7 @@ function Initialize-RootKey {
     } elseif ($keys.Count -eq 0) {
         Add-KdsRootKey -EffectiveImmediately | Out-Null
     }
-    throw "The domain's root key for managed accounts is new, and Windows uses it only after 10 hours. Run this again then, or give Install-Drover.ps1 a user with -ServiceAccount and -ServicePassword."
+    throw "The domain's root key for managed accounts is new, and Windows uses it only after 10 hours. Run this script again after that time, or pass a domain user to Install-Drover.ps1 with -ServiceAccount and -ServicePassword."
 }
 
 function Initialize-Account {
@@ -74,7 +75,7 @@ function Initialize-Account {
     }
     $present = @($existing.PrincipalsAllowedToRetrieveManagedPassword)
     $missing = @($Computer | Where-Object { $_ -notin $present })
-    if ($missing.Count -gt 0 -and $PSCmdlet.ShouldProcess("$Account`$", "let $($missing -join '; ') use it")) {
+    if ($missing.Count -gt 0 -and $PSCmdlet.ShouldProcess("$Account`$", "allow $($missing -join '; ') to retrieve the password")) {
         Set-ADServiceAccount -Identity $Account -PrincipalsAllowedToRetrieveManagedPassword ($present + $missing)
     }
 }

@@ -6,70 +6,72 @@ Makes this machine a node of a new cluster (-Cluster) or of an existing one (-Jo
 Safe to run again: anything already set up stays that way. In order, the script:
 
  1  checks the system, the Hyper-V role, the account, the certificate, Java and the ports, and runs the smoke test
- 2  says what it will change, and asks
+ 2  lists the planned changes, and asks for confirmation
  3  sets WinRM to start automatically, and creates an HTTPS listener
  4  lets the account log on as a service and adds it to the local group given by -Group
  5  enables live migrations with Kerberos in -MigrationNetwork, and gives the account and the hosts rights on -Share
- 6  has the host drained at shutdown before Hyper-V saves its VMs, and lets WMI read Hyper-V's event log
+ 6  adds a shutdown script that drains the host before Hyper-V saves its VMs, and lets WMI read Hyper-V's event log
  7  opens the firewall for Drover, WinRM over HTTPS and live migration
  8  restricts ProgramData\Drover to SYSTEM, Administrators and the account, and writes the configuration and keys there
  9  installs or updates the drover-agent service and the scheduled tasks that retry its start, and puts drover on the
     PATH and its module on the PSModulePath
-10  keeps the machine from sleeping, and reads every change back
-11  starts the service, waits until the node is up, and prints the command for -OtherHosts and -WitnessHost
-12  has the agents verify this host and its moves to and from the others, and offers a rehearsal
+10  disables sleep, and verifies every change
+11  starts the service, waits until the node is up, and prints join commands for -OtherHosts and -WitnessHost
+12  has the agents verify this host and live migration to and from the other hosts, and offers a test failover
 
-A witness needs no Hyper-V and no domain. It gets only the steps 2 and 7 to 11.
+A witness needs no Hyper-V and no domain. Only steps 2 and 7 to 11 apply to a witness.
 
-Without -Cluster and -Join it installs the service for a configuration that you have written. It then does not ask,
-leaves sleep alone, ends after step 10, and starts the service only with -Start. -WhatIf changes nothing.
+Without -Cluster or -Join, the script installs the service for a configuration file that you have written. In that
+case it does not ask for confirmation or disable sleep, stops after step 10, and starts the service only with -Start.
+-WhatIf changes nothing.
 
 A workgroup host needs -ClientCertificateIssuer and -ClientCertificateSubject. WinRM then maps the agent's client
 certificate to its account, a local user with -ServicePassword. Workgroups have no Kerberos, so live migration is
-left alone; on Windows Server 2025, "drover host setup" enables live migration there.
+not configured. On Windows Server 2025, "drover host setup" enables live migration there.
 
 .PARAMETER Cluster
 The name of a new cluster, of which this host is the first node.
 
 .PARAMETER Join
-The token for this host, as the first host's installation or "drover node token" has printed it.
+The join token for this host, printed by the installation on the first host or by "drover node token".
 
 .PARAMETER Witness
-With -Join: this machine only votes, and runs no VMs. Its service runs as LocalService.
+With -Join: installs a witness, which votes and runs no VMs. Its service runs as LocalService.
 
 .PARAMETER WitnessHost
-The fully qualified name of the witness, which two hosts need: any third machine, such as the file server.
+The fully qualified name of the witness. A two-host cluster needs one. Any third machine is suitable, such as the file
+server.
 
 .PARAMETER MigrationNetwork
-The subnets in which VMs arrive, such as 10.20.0.0/24. Default: those that Hyper-V has, or else the one with the default
-gateway. Hyper-V does not encrypt migrations.
+The subnets for incoming live migrations, such as 10.20.0.0/24. Default: the migration networks configured in Hyper-V,
+or else the subnet with the default gateway. Hyper-V does not encrypt migration traffic.
 
 .PARAMETER Share
-The shares that hold the VMs, such as \\fs\vms. The account and the hosts' computer accounts get full control of each,
-and of its folder. You must be an administrator of its server. Default: the shares of this host's VMs. If there are
-none, -Cluster and -Join ask for one in a domain.
+The SMB shares that store the VMs, such as \\fs\vms. The service account and the hosts' computer accounts get full
+control of each share and its folder. You must be an administrator of the file server. Default: the shares that this
+host's VMs use. If there are none and the host is in a domain, -Cluster and -Join prompt for a share.
 
 .PARAMETER WindowsUpdate
-Lets the cluster install this host's Windows updates and reboot it, in "drover maintenance start" and in its maintenance
-window. A running agent is restarted, which no VM notices.
+Lets the cluster install Windows updates on this host and reboot it during rolling updates ("drover maintenance start"
+and the maintenance window). If the agent is running, it is restarted. VMs keep running.
 
 .PARAMETER AllowClosingHandles
 Makes the account an administrator of the shares' file servers, so that a failover can close a failed host's files.
 That right allows everything on those servers. Without this switch, -Cluster and -Join ask about it separately.
 
 .PARAMETER Force
-Does not ask. It does not imply -AllowClosingHandles.
+Does not ask for confirmation. This switch does not imply -AllowClosingHandles.
 
 .PARAMETER ServiceAccount
 The account the agent runs as: a group managed service account (CORP\drover$), or a domain user with -ServicePassword.
-In a workgroup, use a local user (HV1\drover) and its password. Default: the one of Initialize-DroverDomain.ps1.
+In a workgroup, use a local user (HV1\drover) and its password. Default: the account from Initialize-DroverDomain.ps1.
 
 .PARAMETER ConfigPath
 The agent's configuration file; see conf\agent.example.yaml. Default: ProgramData\Drover\agent.yaml.
 
 .PARAMETER CertificateThumbprint
 Thumbprint of a server authentication certificate in LocalMachine\My. It needs a private key and must be issued for this
-host's fully qualified name. Default: one that the host has and trusts, or else a new self-signed one.
+host's fully qualified name. Default: an existing trusted certificate, or else a new self-signed certificate.
 
 .PARAMETER ServicePassword
 Password of a user account. A group managed service account has none.
@@ -83,7 +85,7 @@ Workgroups only: the user principal name in the agent's client certificate (subj
 drover@localhost.
 
 .PARAMETER IgnoreDomain
-Sets up a domain member like a workgroup host, and leaves live migration alone. The self-test uses this.
+Sets up a domain member like a workgroup host, and does not configure live migration. The self-test uses this switch.
 
 .PARAMETER Group
 The local group to add the account to. By default WinRM admits only Administrators. HyperVAdministrators needs extra
@@ -97,7 +99,8 @@ Allowed sources of Drover, WinRM and migration traffic: addresses, subnets or Lo
 firewall's profiles. Default: LocalSubnet, and the addresses of -OtherHosts and -WitnessHost.
 
 .PARAMETER OtherHosts
-Fully qualified names of the other hosts. Their delegation is checked, and with -Cluster each gets its command.
+Fully qualified names of the other hosts. The script checks delegation to these hosts. With -Cluster, it also prints a
+join command for each.
 
 .PARAMETER JavaHome
 Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
@@ -156,9 +159,9 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
 
 if ($Cluster -and $Join) {
-    throw 'Give -Cluster on the first host, and -Join on each other one, but not both.'
+    throw 'Specify -Cluster on the first host and -Join on the other hosts, but not both.'
 } elseif ($Cluster -and $Witness) {
-    throw 'A witness joins a cluster. On the first host, name it with -WitnessHost, and run the line that is printed for it.'
+    throw 'A witness must join an existing cluster. Install the first host with -WitnessHost, and run the join command that it prints on the witness.'
 }
 $makesNode = $Cluster -or $Join
 Assert-System
@@ -204,7 +207,7 @@ if ($makesNode) {
 } elseif (Test-Path -LiteralPath $ConfigPath -PathType 'Leaf') {
     Invoke-ServiceInstall -Option '--dry-run'
 } else {
-    throw "Configuration file $ConfigPath was not found. Give -Cluster or -Join, which write it."
+    throw "Configuration file $ConfigPath was not found. Specify -Cluster or -Join to create it."
 }
 
 try {
@@ -234,7 +237,7 @@ try {
     if (($makesNode -or $AllowClosingHandles) -and $isInDomain -and -not $Witness) {
         $paths = @(if ($shares.Count -gt 0) { $shares } else { Get-UsedShare })
         if ($AllowClosingHandles -and $paths.Count -eq 0) {
-            Write-Warning '-AllowClosingHandles granted nothing, because no VM of this host is on a share. Name one with -Share.'
+            Write-Warning '-AllowClosingHandles granted nothing, because no VM of this host is on a share. Specify a share with -Share.'
         }
         foreach ($server in @($paths | ForEach-Object { $_.Split('\')[2] } | Sort-Object -Unique)) {
             Grant-HandleClosing -Server $server -Account $ServiceAccount -Sid $accountSid -IsAllowed $AllowClosingHandles.IsPresent -MayAsk (-not $Force)
@@ -267,5 +270,5 @@ try {
         Start-Service -Name $serviceName
     }
 } catch {
-    throw "$_`nTo go on, remove the cause and run the same command again. To go back, run Uninstall-Drover.ps1."
+    throw "$_`nTo continue, fix the cause and run the same command again. To uninstall, run Uninstall-Drover.ps1."
 }

@@ -3,9 +3,10 @@
 Tests Drover's assumptions about Windows on this host (-SelfTest), and records the host's answers.
 
 .DESCRIPTION
-With -SelfTest, it installs Drover, tests it with small VMs of its own, and removes everything again. It lists its changes
-and asks first. It needs an administrator, but no domain, share or second host. It writes report.md and report.json, and
-exits with 0 if the test passed, 1 if it failed, and 2 if it refused or you declined.
+With -SelfTest, the script installs Drover, tests it with small test VMs, and then removes everything. It first lists
+the changes and asks for confirmation. Run it as an administrator; no domain, share or second host is needed. It writes
+report.md and report.json. The exit code is 0 if the test passed, 1 if it failed, and 2 if the host is unsuitable or
+you declined.
 
 Without -SelfTest, it runs ten tests, A to J. They are read-only unless you pass an -Include switch. Each switch says what
 it changes; use disposable VMs and hosts.
@@ -23,10 +24,10 @@ names that appear only in free text from Windows.
 Folder for the records, created if missing. Records are appended; -SelfTest replaces them.
 
 .PARAMETER SelfTest
-Runs the self-test. It refuses on a host that has Drover installed, is in a failover cluster, or runs VMs.
+Runs the self-test. The host must not have Drover installed, belong to a failover cluster, or have running VMs.
 
 .PARAMETER Force
-With -SelfTest: does not ask.
+With -SelfTest: does not ask for confirmation.
 
 .PARAMETER CleanUp
 With -SelfTest: only undoes the changes of a self-test that was killed.
@@ -35,26 +36,27 @@ With -SelfTest: only undoes the changes of a self-test that was killed.
 Tests to run, as letters from A to J. Default: all.
 
 .PARAMETER OtherHost
-Fully qualified name of another host. B queries it through WinRM, G also through CIM on port 5985, and F moves TestVM
-to it.
+Fully qualified name of another host. Test B queries that host through WinRM, test G also through CIM on port 5985, and
+test F migrates TestVM to it.
 
 .PARAMETER TestVM
-Name of a disposable VM for D and F. G checks its compatibility with OtherHost without moving it.
+Name of a disposable VM for tests D and F. Test G checks the VM's compatibility with OtherHost without migrating it.
 
 .PARAMETER IncludePower
-D also starts, pauses, saves and turns off TestVM.
+Test D also starts, pauses, saves and turns off TestVM.
 
 .PARAMETER IncludeSettings
-E also changes the migration limit and the performance option, then restores them.
+Test E also changes the migration limit and the performance option, then restores them.
 
 .PARAMETER IncludeMoves
-F also moves TestVM to OtherHost, after two cancelled moves. Run it on the other host to move the VM back.
+Test F also migrates TestVM to OtherHost, after two cancelled migrations. To move the VM back, run test F on the other
+host.
 
 .PARAMETER IncludeFailover
-H also registers ConfigurationFile in place on this host and starts its VM. Use it only once the VM's old host is off.
+Test H also registers ConfigurationFile in place on this host and starts the VM. Power off the VM's former host first.
 
 .PARAMETER ConfigurationFile
-H: the .vmcx file of a VM whose host is off.
+For test H: the .vmcx file of a VM whose host is off.
 
 .PARAMETER IncludeLoad
 Test I polls for LoadDuration instead of 20 times.

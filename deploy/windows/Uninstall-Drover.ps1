@@ -4,19 +4,22 @@ Removes Drover's service, scheduled tasks, firewall rules, shutdown script and e
 the services' shutdown order, and the VMs' automatic start and recovery actions. Data stays unless -RemoveData is given.
 
 .DESCRIPTION
-The agent's guard outlives the service, and would pause protected VMs. So while any runs here, the script starts the
-service again and removes nothing. Drain the host first (drover node drain), or disarm the cluster (drover disarm).
-The WinRM listener and its certificate, live migration, log and power settings and most rights stay,
-because other programs may now rely on them.
-Safe to run again. Asks before each step, unless given -Confirm:$false.
+First drain the host (drover node drain), or suspend automatic failover (drover disarm). Otherwise the watchdog process,
+which continues after the service stops, would pause the highly available VMs on this host. If the watchdog process is
+still active, the script restarts the service and removes nothing.
+
+The WinRM listener and its certificate, the live migration, log and power settings, and most permissions are kept,
+because other programs may rely on them.
+
+Safe to run again. The script asks for confirmation before each step, unless you specify -Confirm:$false.
 
 .PARAMETER RevokeFileServerRights
-Removes the agents' account from the administrators of the file servers on which this host's installation added it. All
-hosts use that account, so give this switch only when you remove the whole cluster.
+Removes the service account from the Administrators group of each file server where this host's installation added it.
+All hosts share that account, so use this switch only when you remove the whole cluster.
 
 .PARAMETER RemoveData
-Also deletes ProgramData\Drover, which holds the logs, the configuration, the node's promises to its cluster and any
-ZooKeeper data. Use it only after removing the node from its cluster (drover node remove).
+Also deletes ProgramData\Drover, which contains the logs, the configuration, the node's lease and voting state, and any
+ZooKeeper data. Use this switch only after evicting the node (drover node remove).
 
 .EXAMPLE
 .\Uninstall-Drover.ps1 -WhatIf
@@ -68,7 +71,7 @@ if ($null -ne $service -and $PSCmdlet.ShouldProcess("service $serviceName", 'sto
         if ($wasRunning) {
             Start-Service -Name $serviceName
         }
-        throw "Nothing was removed: the guard still watches this host, and would pause the protected VMs here. While the service runs, move them away (drover node drain NODE --wait), or let them run here (drover disarm --reason TEXT). If the cluster does not answer, turn them off. Then run this script again."
+        throw "Nothing was removed: the watchdog process is still active, and would pause the highly available VMs on this host. While the service is running, drain the host (drover node drain NODE --wait), or suspend automatic failover to keep the VMs running here (drover disarm --reason TEXT). If the cluster is unreachable, turn the VMs off. Then run this script again."
     }
     & $procrun "//DS//$serviceName"
     if ($LASTEXITCODE -ne 0) {
@@ -99,7 +102,7 @@ if ($RevokeFileServerRights) {
 }
 if ($RemoveData -and (Test-Path -LiteralPath $dataFolder) -and $PSCmdlet.ShouldProcess($dataFolder, 'delete all node data')) {
     if (Test-Guard) {
-        throw "The guard still watches VMs on this host and needs $dataFolder, so no data was deleted. Move the VMs away or turn them off, then run this script again."
+        throw "The watchdog process is still monitoring VMs on this host and needs $dataFolder, so no data was deleted. Move the VMs away or turn them off, then run this script again."
     }
     Remove-Item -LiteralPath $dataFolder -Recurse -Force
 } elseif (Test-Path -LiteralPath $dataFolder) {

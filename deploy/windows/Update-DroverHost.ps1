@@ -1,19 +1,20 @@
 <#
 .SYNOPSIS
-Installs the Windows updates of the host that a maintenance run has drained.
+Installs Windows updates on a host that a rolling update has drained.
 
 .DESCRIPTION
-For "drover maintenance run", run it on a machine that is not one of the hosts, as an administrator of the hosts. It installs what Windows Update or
-WSUS has assigned to the host. It exits with 3010 if the host then needs a reboot.
+Use this script as the update command of "drover maintenance run". Run that command on a machine outside the cluster,
+as an administrator of the hosts. The script installs the updates that Windows Update or WSUS has assigned to the host,
+and exits with 3010 if the host needs a reboot.
 
 Windows Update refuses to install for a remote caller, so the host runs a copy of this script as SYSTEM, in the temporary
 scheduled task Drover-Update. If the connection is lost, that task continues, and the next call waits for it.
 
 .PARAMETER Reboot
-Restarts the host instead.
+Restarts the host instead of installing updates.
 
 .PARAMETER Here
-Works on this machine. The agent runs it so, after "Install-Drover.ps1 -WindowsUpdate".
+Acts on this machine instead of a remote host. The agent uses this switch after "Install-Drover.ps1 -WindowsUpdate".
 
 .PARAMETER ResultFile
 For the scheduled task: with -Here, writes the result to this file as JSON instead of reporting it.
@@ -73,7 +74,7 @@ function Install-UpdateBatch {
         if (-not $outcome.NeedsReboot) {
             throw "Restart the host first: an earlier installation blocks $titles."
         }
-        $outcome.Messages += "Left for the next run, because Windows must restart first: $titles."
+        $outcome.Messages += "Postponed until the next rolling update, because Windows must restart first: $titles."
         return
     }
     $collection = New-Object -ComObject 'Microsoft.Update.UpdateColl'

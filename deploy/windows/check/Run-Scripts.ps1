@@ -146,7 +146,7 @@ Test-Case 'a change that is left out is named' {
     $named = [ordered] @{
         'Enable-WinRm' = 'WinRM'; 'Set-Listener' = 'listens for HTTPS'; 'Grant-ServiceLogon' = 'log on as a service'
         'Add-ToGroup' = 'group Administrators'; 'Set-Migration' = 'with Kerberos'; 'Add-MigrationNetwork' = '192.0.2.0/24 is a migration network'
-        'Set-ShutdownScript' = 'shutdown script'; 'Register-HypervLog' = 'event log'; 'Protect-DataFolder' = 'closed to others'
+        'Set-ShutdownScript' = 'shutdown script'; 'Register-HypervLog' = 'event log'; 'Protect-DataFolder' = 'is restricted'
         'Set-FirewallRule -Name \$firewallRules.WinRm' = 'Drover-WinRM-HTTPS'; 'Set-FirewallRule -Name \$firewallRules.Migration' = 'Drover-Migration'
         'Set-FirewallRule -Name \$firewallRules.Agent' = 'Drover-Agent'; 'Register-EventSource' = 'event source'
         'Install-AgentService' = 'service drover-agent'; 'Set-SearchPath' = 'on the PATH'
@@ -179,7 +179,7 @@ Test-Case 'the migration network is the given one, the present one, or the one w
     Assert-Equal $machine.Networks '192.0.2.8/29; 198.51.100.0/25'
     Reset-Machine
     $machine.Addresses[1].HasGateway = $false
-    Assert-Failure { Install } '*Give -MigrationNetwork one of: 198.51.100.0/25, 192.0.2.0/24*'
+    Assert-Failure { Install } '*Specify -MigrationNetwork with one of: 198.51.100.0/25, 192.0.2.0/24*'
     $machine.VMHost.UseAnyNetworkForMigration = $true
     Install
     Assert-Equal $machine.Networks ''
@@ -188,7 +188,7 @@ Test-Case 'the migration network is the given one, the present one, or the one w
 Test-Case 'account and hosts get share and folder, and a server that cannot be asked is left to its administrator' {
     $said = Install @{ Share = '\\fs\vms', '\\nas\more'; OtherHosts = 'hv2.corp.example' }
     Assert-Equal ('CORP\drover$', 'CORP\hv1$', 'CORP\hv2$', 'CORP\hv3$' | ForEach-Object { Test-ShareAccess $_ }) 'True; True; True; False'
-    Assert-Like $said 'No rights were given on \\nas\more. Have its administrator give CORP\drover$, CORP\hv1$, CORP\hv2$ full control*'
+    Assert-Like $said 'No rights were granted on \\nas\more. Ask the file server''s administrator to give CORP\drover$, CORP\hv1$, CORP\hv2$ full control*'
 }
 
 Test-Case 'the drain comes before other shutdown scripts, which stay' {
@@ -213,7 +213,7 @@ Test-Case 'a certificate that ends soon is not taken' {
 Test-Case 'two hosts without a witness are told before anything is changed' {
     Remove-Item -LiteralPath "$data/agent.yaml"
     $machine.Answer = 'n'
-    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; OtherHosts = 'hv2.corp.example' }) '*Two hosts cannot tell*-WitnessHost*This will:*'
+    Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; OtherHosts = 'hv2.corp.example' }) '*without a witness cannot distinguish*-WitnessHost*This will:*'
 }
 
 function Get-Definition([string] $Folder) { "$env:STAND_IN/vms/$Folder/Virtual Machines/A.vmcx" }
@@ -245,7 +245,7 @@ Test-Case 'the uninstaller warns about a superseded registration, and does not c
         New-VmFolder restoredAfterTwoFailovers -Successor between
     )
     foreach ($folder in $folders) {
-        Assert-Like (Uninstall-WithVm $folder) "VM 'web' is left as it is*superseded this registration*"
+        Assert-Like (Uninstall-WithVm $folder) "VM 'web' was not changed*superseded this registration*"
         Assert-Equal (Read-Change) ''
     }
 }
@@ -254,7 +254,7 @@ Test-Case 'the uninstaller does not change a VM whose files it cannot check' {
     $damaged = New-VmFolder damaged
     [IO.File]::WriteAllText("$damaged/Virtual Machines/A.superseded", '')
     foreach ($folder in $damaged, "$env:STAND_IN/lost-share") {
-        Assert-Like (Uninstall-WithVm $folder) "VM 'web' is left as it is*may be a stale registration*"
+        Assert-Like (Uninstall-WithVm $folder) "VM 'web' was not changed*may be a stale registration*"
         Assert-Equal (Read-Change) ''
     }
 }
@@ -274,7 +274,7 @@ Test-Case 'the uninstaller gives VMs their actions back, but not a registration 
         @{ Id = 'b'; Name = 'stale'; State = 'OffCritical'; Notes = $notes }
         @{ Id = 'c'; Name = 'other'; State = 'Running'; Notes = '' }
     )
-    Assert-Like (Uninstall) "VM 'stale' is left as it is*"
+    Assert-Like (Uninstall) "VM 'stale' was not changed*"
     Assert-Equal (Read-Change) 'set VM id=A recovery=3 start=4; set VM id=a notes=mine'
 }
 
@@ -484,7 +484,7 @@ Test-Case 'it keeps the data if the service stays or the guard runs' {
     $env:FAILING = $null
     $lock = [System.IO.File]::Open("$data/guard/guard.lock", 'Open', 'Write', 'ReadWrite, Delete')
     try {
-        Assert-Failure { Uninstall @{ RemoveData = $true } } '*guard still watches*'
+        Assert-Failure { Uninstall @{ RemoveData = $true } } '*watchdog process is still monitoring*'
     } finally {
         $lock.Dispose()
     }
@@ -544,7 +544,7 @@ foreach ($form in @{ Here = $true }, @{ Here = $false }) {
         Assert-Equal (Update-Host $form) 'Installed KB2.; Installed KB1, KB3.; 0'
         Assert-Equal (Read-Change) 'install KB2; install KB1 KB3'
         $machine.Updates[1].NeedsReboot = $true
-        Assert-Like (Update-Host $form) 'Installed KB2.; Left for the next run*KB1, KB3.; 3010'
+        Assert-Like (Update-Host $form) 'Installed KB2.; Postponed until the next rolling update*KB1, KB3.; 3010'
         Assert-Failure { Update-Host $form } '*Restart the host first*'
         $machine.Updates = @()
         $machine.Registry['HKLM:\SOFTWARE\Microsoft\Windows\CurrentVersion\Component Based Servicing\RebootPending'] = @{}
@@ -656,7 +656,7 @@ Test-Case 'a host without VMs asks for the share, or says what is left out' {
     . "$package/windows/lib/Install.Migration.ps1"
     foreach ($Force in $false, $true) {
         $machine.IsUnattended = $Force
-        Assert-Like (Request-Share 3>&1) '*no rights*no rehearsal*-Share*'
+        Assert-Like (Request-Share 3>&1) '*no rights*no test failover*-Share*'
     }
 }
 

@@ -93,7 +93,7 @@ function Read-Host([string] $Prompt) {
         $typed, $machine.ShareAnswers = $machine.ShareAnswers
         return $typed
     }
-    $Prompt -like 'Rehearse*' ? $machine.Rehearses : $machine.Answer
+    $Prompt -like 'Run a test failover*' ? $machine.Rehearses : $machine.Answer
 }
 
 function Unblock-File { $null = $input; $machine.IsDownloaded = $false }

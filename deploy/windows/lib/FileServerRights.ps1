@@ -12,7 +12,7 @@ function Invoke-FileServerGroup {
         param([string] $Sid, [string] $Action)
 
         if ((Get-CimInstance -ClassName 'Win32_ComputerSystem' -ErrorAction Stop).DomainRole -ge 4) {
-            throw 'It is a domain controller, whose administrators control the whole domain.'
+            throw 'The file server is a domain controller, whose administrators control the whole domain.'
         }
         $administrators = 'S-1-5-32-544'
         $isMember = [bool] (Get-LocalGroupMember -SID $administrators -ErrorAction Stop | Where-Object { "$($_.SID)" -eq $Sid })

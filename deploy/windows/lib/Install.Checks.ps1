@@ -42,7 +42,7 @@ function Assert-System {
         return
     }
     if ($null -eq (Get-Service -Name 'vmms' -ErrorAction SilentlyContinue)) {
-        throw 'The Hyper-V role is missing (no vmms service). Install it (Install-WindowsFeature Hyper-V -IncludeManagementTools -Restart; on Windows 11, Enable-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V -All), then run this script again. A witness needs none: add -Witness.'
+        throw 'The Hyper-V role is missing (no vmms service). Install it (Install-WindowsFeature Hyper-V -IncludeManagementTools -Restart; on Windows 11, Enable-WindowsOptionalFeature -Online -FeatureName Microsoft-Hyper-V -All), then run this script again. A witness does not need Hyper-V: to install one, add -Witness.'
     }
     if ($null -eq (Get-Command -Name 'Get-VMHost' -ErrorAction SilentlyContinue)) {
         throw 'The Hyper-V PowerShell module is missing. Install it (Install-WindowsFeature Hyper-V-PowerShell), then run this script again.'
@@ -88,7 +88,7 @@ function Get-PeerAddress {
         try {
             [System.Net.Dns]::GetHostAddresses($name) | ForEach-Object { "$_" -replace '%.*' }
         } catch {
-            Write-Warning "The address of $name is not known, so the firewall lets it in only from a local subnet."
+            Write-Warning "The address of $name is not known, so the firewall allows that host only if it is in a local subnet."
         }
     }
 }
@@ -97,7 +97,7 @@ function Assert-RemoteAddress {
     $keywords = 'Any|LocalSubnet|DNS|DHCP|WINS|DefaultGateway|Internet|Intranet|IntranetRemoteAccess|PlayToDevice'
     $wrong = @($allowed -notmatch "^([\d./-]+|[\da-f]*:[\da-f:./-]+|($keywords)[46]?)`$")
     if ($wrong.Count -gt 0) {
-        throw "The firewall does not accept $($wrong -join ', '). Give -RemoteAddress addresses, subnets, ranges or LocalSubnet, not host names."
+        throw "The firewall does not accept $($wrong -join ', '). -RemoteAddress accepts addresses, subnets, ranges or LocalSubnet, not host names."
     }
 }
 
@@ -150,7 +150,7 @@ function Assert-JavaHome {
     if ("$text" -notmatch '(?m)^JAVA_VERSION="((\d+)[^"]*)"') {
         Write-Warning "The version of -JavaHome was not checked, because $release does not name it. Drover needs Java 17 or newer."
     } elseif ([int] $Matches[2] -lt 17) {
-        throw "Java $($Matches[1]) in $JavaHome is too old. Give -JavaHome a Java 17 or newer."
+        throw "Java $($Matches[1]) in $JavaHome is too old. Specify Java 17 or newer with -JavaHome."
     }
 }
 
@@ -178,6 +178,6 @@ function Test-Delegation {
     $missing = @($wanted | Where-Object { $_ -notin $granted })
     $anyProtocol = Test-ProtocolTransition -Account $found
     if ($missing.Count -gt 0 -or -not $anyProtocol) {
-        Write-Warning "VMs cannot be moved from here yet: a domain administrator must run Initialize-DroverDomain.ps1. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
+        Write-Warning "VMs cannot be live migrated from this host yet: a domain administrator must run Initialize-DroverDomain.ps1. Missing: $($missing -join ', ')$(if (-not $anyProtocol) { ' (and: use any authentication protocol)' })"
     }
 }

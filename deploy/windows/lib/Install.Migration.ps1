@@ -28,7 +28,7 @@ function Get-WantedNetwork {
             ForEach-Object { Get-Subnet -Address $_ } | Sort-Object -Unique)
     if ($own.Count -ne 1) {
         $all = @($addresses | ForEach-Object { Get-Subnet -Address $_ }) -join ', '
-        throw "It is unclear in which network VMs are to arrive. Give -MigrationNetwork one of: $all"
+        throw "The live migration network cannot be selected automatically. Specify -MigrationNetwork with one of: $all"
     }
     $own
 }
@@ -73,7 +73,7 @@ function Request-Share {
         }
         Write-Warning "$answer is not of the form \\SERVER\SHARE."
     }
-    Write-Warning 'No VM of this host is on a share, so no rights on a share are granted and no rehearsal is offered. Before you put VMs on one, run this command again with -Share \\SERVER\SHARE.'
+    Write-Warning 'No VM of this host is on a share, so no rights on a share are granted and no test failover is offered. Before you put VMs on a share, run this command again with -Share \\SERVER\SHARE.'
 }
 
 # Hyper-V opens a VM's files as its host, but imports them as its caller.
@@ -108,7 +108,7 @@ function Grant-Share {
             } | Out-Null
         } catch {
             # The server may be somebody else's, or no Windows. The agent finds out whether the rights are there.
-            Write-Warning "No rights were given on $path. Have its administrator give $($accounts -join ', ') full control of the share and of its folder. $_"
+            Write-Warning "No rights were granted on $path. Ask the file server's administrator to give $($accounts -join ', ') full control of the share and of its folder. $_"
         }
     }
 }

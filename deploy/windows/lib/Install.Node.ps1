@@ -13,7 +13,7 @@ function Invoke-Setup {
 
 function Assert-Node {
     if (-not $isInDomain -and -not $Witness -and -not (Test-Path -LiteralPath $ConfigPath)) {
-        throw 'In a workgroup the configuration needs the client certificate, so it is written first. See "Without a domain" in manual\docs\install.md.'
+        throw 'In a workgroup you must write the configuration file first, because it specifies the client certificate. See "Without a domain" in manual\docs\install.md.'
     }
     Invoke-Setup -Option '--dry-run' -Failure 'This host cannot become a node' | Out-Null
     if ($Witness) {
@@ -41,7 +41,7 @@ function Confirm-Plan {
             }
             $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
             if ($WindowsUpdate) { '  - let the cluster install Windows updates here, and reboot this host' }
-            "  - move the VMs away before each shutdown, and let WMI read Hyper-V's event log"
+            "  - drain this host before each shutdown, and let WMI read Hyper-V's event log"
             '  - run shutdown scripts before Hyper-V stops (PreshutdownOrder)'
         }
         "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986, 6600 })) -join ', ') to $($allowed -join ', ')"
@@ -51,10 +51,10 @@ function Confirm-Plan {
         '  - leave every VM as it is'
     )
     if ($OtherHosts.Count -eq 1 -and -not $WitnessHost -and -not $Witness) {
-        Write-Warning 'Two hosts cannot tell a dead host from a broken cable: if one fails, the other may pause its own protected VMs and start none. Name any third machine, such as the file server, with -WitnessHost.'
+        Write-Warning 'A two-host cluster without a witness cannot distinguish a host failure from a network failure. If one host fails, the other may pause its own highly available VMs, and no VM fails over. Specify any third machine, such as the file server, with -WitnessHost.'
     }
     Write-Information -MessageData ($plan -join "`n") -InformationAction 'Continue'
-    $Force -or $WhatIfPreference -or (Read-Host -Prompt 'Do it? [y/N]') -in 'y', 'yes'
+    $Force -or $WhatIfPreference -or (Read-Host -Prompt 'Continue? [y/N]') -in 'y', 'yes'
 }
 
 function Write-Node {
@@ -62,7 +62,7 @@ function Write-Node {
     param()
 
     if ($PSCmdlet.ShouldProcess($ConfigPath, 'write the configuration and the keys')) {
-        Invoke-Setup -Option '--no-start' -Failure 'The configuration is not written' | Out-Null
+        Invoke-Setup -Option '--no-start' -Failure 'The configuration was not written' | Out-Null
     }
 }
 
@@ -83,7 +83,7 @@ function Add-UpdateCommand {
     [CmdletBinding(SupportsShouldProcess)]
     param()
 
-    if (-not $PSCmdlet.ShouldProcess($ConfigPath, 'name the commands that update and reboot this host')) {
+    if (-not $PSCmdlet.ShouldProcess($ConfigPath, 'add the commands that update and reboot this host')) {
         return
     }
     $text = [System.IO.File]::ReadAllText($ConfigPath)
@@ -133,7 +133,7 @@ function Start-Node {
         $hosts = @($status.nodes | Where-Object { -not $_.witness } | ForEach-Object { $_.name })
         $own = @($hosts | Where-Object { $_ -eq $fullName.Split('.')[0] })
         $only = @($own | ForEach-Object { '--node', $_ })
-        Invoke-Drover -Argument (@('host', 'verify') + $only) -JavaHome $JavaHome -Failure 'The node is up, but VMs could not move'
+        Invoke-Drover -Argument (@('host', 'verify') + $only) -JavaHome $JavaHome -Failure 'The node is up, but the live migration check failed'
         Write-Output "The agents have verified $fullName."
         if ($own.Count -eq 1 -and $hosts.Count -gt 1 -and $shares.Count -gt 0) {
             Request-Rehearsal -Node @($hosts -ne $own[0])[0], $own[0]
@@ -146,7 +146,7 @@ function Write-JoinCommand {
     param([string] $Name)
 
     $short = $Name.Split('.')[0]
-    $token = Invoke-Drover -Argument 'node', 'token', $short, '--yes' -JavaHome $JavaHome -Failure "There is no token for $short"
+    $token = Invoke-Drover -Argument 'node', 'token', $short, '--yes' -JavaHome $JavaHome -Failure "No join token could be created for $short"
     $options = @(
         "-Join '$token'"
         "-OtherHosts $((@($fullName) + $OtherHosts -ne $Name) -join ', ')"
@@ -173,9 +173,9 @@ function Request-Rehearsal {
     param([string[]] $Node)
 
     $command = @('host', 'rehearse') + $Node + '--folder', """$($shares[0])"""
-    if (-not $Force -and (Read-Host -Prompt "Rehearse a failover between $($Node -join ' and ') with scratch VMs now? [y/N]") -in 'y', 'yes') {
-        Invoke-Drover -Argument ($command + '--yes') -JavaHome $JavaHome -Failure 'The node is up, but its rehearsal has failed'
+    if (-not $Force -and (Read-Host -Prompt "Run a test failover between $($Node -join ' and ') with temporary test VMs now? [y/N]") -in 'y', 'yes') {
+        Invoke-Drover -Argument ($command + '--yes') -JavaHome $JavaHome -Failure 'The node is up, but the test failover failed'
     } else {
-        Write-Output "To rehearse a failover: drover $($command -join ' ')"
+        Write-Output "To run a test failover: drover $($command -join ' ')"
     }
 }

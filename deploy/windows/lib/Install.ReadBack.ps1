@@ -48,7 +48,7 @@ function Get-NodeChange {
     $service = Get-CimInstance -ClassName 'Win32_Service' -Filter "Name = '$serviceName'"
     [ordered] @{
         "the firewall has the rule $($firewallRules.Agent)"   = Test-FirewallRule -Name $firewallRules.Agent
-        "$dataFolder is closed to others"                     = (Test-Path -LiteralPath $dataFolder) -and (Get-Acl -LiteralPath $dataFolder).AreAccessRulesProtected
+        "access to $dataFolder is restricted"                     = (Test-Path -LiteralPath $dataFolder) -and (Get-Acl -LiteralPath $dataFolder).AreAccessRulesProtected
         "$ConfigPath is written"                              = Test-Path -LiteralPath $ConfigPath
         'sleep is off'                                        = -not $makesNode -or (Test-Awake)
         'the event source Drover is registered'               = [System.Diagnostics.EventLog]::SourceExists('Drover')
@@ -62,6 +62,6 @@ function Assert-Installed {
     $changes = @(if (-not $Witness) { Get-HostChange }) + @(Get-NodeChange)
     $missing = @($changes | ForEach-Object { $_.GetEnumerator() } | Where-Object { -not $_.Value } | ForEach-Object { "  - $($_.Key)" })
     if ($missing.Count -gt 0) {
-        throw "The following should be true by now, and is not. Look for a policy that sets it back.`n$($missing -join "`n")"
+        throw "These settings did not take effect. Check whether a Group Policy overrides them.`n$($missing -join "`n")"
     }
 }

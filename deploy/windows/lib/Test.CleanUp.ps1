@@ -153,7 +153,7 @@ function Restore-TestHost {
         })
     if ($unfinished.Count -gt 0) {
         Add-TestResult -Assumption 'HOST_RESTORED' -Status 'CONTRADICTED' -Detail "These steps failed: $($unfinished -join ', ')"
-        Write-Warning 'The clean-up is incomplete. Remove the causes above, and run this command with -CleanUp.'
+        Write-Warning 'The clean-up is incomplete. Fix the causes above, and run this command with -CleanUp.'
         return $false
     }
     [System.IO.File]::Delete($journalFile)

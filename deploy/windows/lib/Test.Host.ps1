@@ -56,7 +56,7 @@ function Test-Authentication {
             }
         } | Out-Null
     }
-    Write-Manual -Step 'Run B as the managed account, as LocalSystem, as a user of the domain, and as a local administrator.'
+    Write-Manual -Step 'Run test B as the managed account, as LocalSystem, as a user of the domain, and as a local administrator.'
 }
 
 # C: everything Drover reads, both as typed properties and as WinRM's XML.
@@ -164,5 +164,5 @@ function Test-Load {
 function Test-Locale {
     Invoke-Cmdlet -Name 'culture' -Action { "culture=$((Get-Culture).Name) ui=$((Get-UICulture).Name)" } | Out-Null
     Test-Reading
-    Write-Manual -Step 'Run J on a host with another language than English.'
+    Write-Manual -Step 'Run test J on a host whose language is not English.'
 }

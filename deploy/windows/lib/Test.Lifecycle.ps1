@@ -3,7 +3,7 @@
 # D: VM power states, including requests for the state the VM is already in.
 function Test-PowerState {
     if (-not $TestVM) {
-        Write-Manual -Step 'Give a VM that may be lost with -TestVM.'
+        Write-Manual -Step 'Specify a disposable VM with -TestVM.'
         return
     }
     $vm = Get-TestComputer
@@ -25,7 +25,7 @@ function Test-PowerState {
             throw "VM $TestVM did not settle within $deadline after $step. Check it in Hyper-V Manager; its last state is in the records."
         }
     }
-    Write-Manual -Step 'Start a VM with integration services, shut it down through Msvm_ShutdownComponent, and run C before and after.'
+    Write-Manual -Step 'Start a VM with integration services, shut it down through Msvm_ShutdownComponent, and run test C before and after.'
 }
 
 # Registers a VM from its file with the agent's calls and starts it. Removes the planned VM on failure.
@@ -82,7 +82,7 @@ function Test-Failover {
         $PSCmdlet.ShouldProcess($ConfigurationFile, 'wait for its lock, and check its registration')) {
         # The wait below would take a missing file for a locked one.
         if (-not (Test-Path -LiteralPath $ConfigurationFile -PathType 'Leaf')) {
-            throw "$ConfigurationFile was not found. Give -ConfigurationFile the VM's .vmcx file."
+            throw "$ConfigurationFile was not found. Specify the VM's .vmcx file with -ConfigurationFile."
         }
         Invoke-Cmdlet -Name 'lock of the configuration' -Action {
             $free = Wait-Until -Condition {
@@ -99,8 +99,8 @@ function Test-Failover {
         Invoke-Query -Query 'SELECT * FROM Msvm_ComputerSystem' | Out-Null
     }
     Write-Manual -Step @(
-        'Cut the power of the other host while its VM runs, then run H here at once: the duration of the first record is the time for which SMB keeps the lock.'
-        'The same with checkpoints, with a saved VM, and with a VM whose switch is missing here.'
-        'Start the dead host again: run A and C there. On a throw-away VM only: remove the stale registration, and see what becomes of the files.'
+        'Cut the power of the other host while its VM is running, then immediately run test H here. The duration of the first record shows how long SMB keeps the lock.'
+        'Repeat this with checkpoints, with a saved VM, and with a VM whose switch is missing here.'
+        'Start the failed host again, and run tests A and C there. With a disposable VM only: remove the stale registration, and check what happens to the files.'
     )
 }

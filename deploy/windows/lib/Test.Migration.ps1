@@ -111,16 +111,16 @@ function Test-Move {
         Move-AsAgent -VmId $id
     }
     Write-Manual -Step @(
-        'Move the VM back: run F on the other host. Once with disks on an SMB share, once without (Move-VM -IncludeStorage).'
-        'More moves at once than the limit; a target without the switch; an ISO mounted; too little memory; migrations disabled.'
-        'End the agent in the middle of a move, start it, and see that it finds the job again.'
+        'Move the VM back by running test F on the other host. Do this once with disks on an SMB share, and once with local disks (Move-VM -IncludeStorage).'
+        'Try these cases: more simultaneous migrations than the limit, a destination without the virtual switch, a mounted ISO, too little memory, and migrations disabled.'
+        'Stop the agent during a migration, start it again, and check that it finds the migration job.'
     )
 }
 
 # G: Hyper-V's migration compatibility checks.
 function Test-Compatibility {
     if (-not $TestVM -or -not $OtherHost) {
-        Write-Manual -Step 'Give -TestVM and -OtherHost.'
+        Write-Manual -Step 'Specify -TestVM and -OtherHost.'
         return
     }
     Invoke-Cmdlet -Name 'Compare-VM' -Action {

@@ -128,6 +128,6 @@ function Write-Manual {
 
     foreach ($text in $Step) {
         Write-Record -Record @{ note = $text } -Request ([ordered] @{ kind = 'manual' })
-        Write-Output "$($state.Test): by hand: $text"
+        Write-Output "$($state.Test): manual step: $text"
     }
 }

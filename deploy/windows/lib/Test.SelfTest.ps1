@@ -107,7 +107,7 @@ function Confirm-SelfTest {
             'It does not change your own VMs, but Hyper-V may start those that are set to start automatically.'
             'Expect it to take about ten minutes.'
         ) -join "`n")
-    -not $WhatIfPreference -and ($Force -or (Read-Host -Prompt 'Do it? [y/N]') -in 'y', 'yes')
+    -not $WhatIfPreference -and ($Force -or (Read-Host -Prompt 'Continue? [y/N]') -in 'y', 'yes')
 }
 
 function Test-UpdateApi {
@@ -130,9 +130,9 @@ function Invoke-TestSequence {
                 if (Test-ShutdownOrder) { $orders } else { throw $orders }
             }
         }
-        $null = Invoke-TestStep -Title 'Testing calls, crashes and takeovers' -Step { Invoke-TestPart -Part 'HOST' }
+        $null = Invoke-TestStep -Title 'Testing calls, crashes and failovers' -Step { Invoke-TestPart -Part 'HOST' }
         $null = Invoke-TestStep -Title 'Installing again' -Assumption 'REINSTALL' -Step { & $installer @installation -Start }
-        $null = Invoke-TestStep -Title 'Testing the agent and its guard' -Step {
+        $null = Invoke-TestStep -Title 'Testing the agent and its watchdog process' -Step {
             Start-Service -Name $serviceName
             Invoke-TestPart -Part 'AGENT'
         }

@@ -61,7 +61,7 @@ function Restore-AutomaticAction {
     foreach ($vm in @(Get-VM | Where-Object { $_.Notes -match $note })) {
         # Its definition is gone, so it may be what a failover has left behind.
         if ("$($vm.State)" -like '*Critical') {
-            Write-Warning "VM '$($vm.Name)' is left as it is, because this host cannot read its files."
+            Write-Warning "VM '$($vm.Name)' was not changed, because this host cannot read its files."
             continue
         }
         $id = "$($vm.Id)".ToUpperInvariant()
@@ -69,13 +69,13 @@ function Restore-AutomaticAction {
             $definition = [System.IO.Path]::Combine($vm.ConfigurationLocation, 'Virtual Machines', "$id.vmcx")
             $isSuperseded = Test-Superseded -Definition $definition
         } catch {
-            Write-Warning "VM '$($vm.Name)' is left as it is, because it may be a stale registration. Run this script again in a session that can read its files. $_"
+            Write-Warning "VM '$($vm.Name)' was not changed, because it may be a stale registration. Run this script again in a session that can read its files. $_"
             continue
         }
         if ($isSuperseded) {
-            Write-Warning "VM '$($vm.Name)' is left as it is, because a failover has superseded this registration. Do not start it: it uses the disks of the current VM. Removing it can merge that VM's checkpoints."
+            Write-Warning "VM '$($vm.Name)' was not changed, because a failover has superseded this registration. Do not start it: it uses the disks of the current VM. Removing it can merge that VM's checkpoints."
             continue
-        } elseif (-not $PSCmdlet.ShouldProcess("VM '$($vm.Name)'", 'give it its automatic start and recovery actions back')) {
+        } elseif (-not $PSCmdlet.ShouldProcess("VM '$($vm.Name)'", 'restore the automatic start and recovery actions')) {
             continue
         }
         $values = [regex]::Matches($vm.Notes, $note) | ForEach-Object {
@@ -90,7 +90,7 @@ function Restore-AutomaticAction {
         if ($result.ReturnValue -in 0, 4096) {
             Set-VM -VM $vm -Notes ($vm.Notes -replace $note).TrimEnd() -Confirm:$false
         } else {
-            Write-Warning "VM '$($vm.Name)' does not start by itself (Hyper-V returned $($result.ReturnValue)). Its notes say what it did before."
+            Write-Warning "VM '$($vm.Name)' will not start automatically (Hyper-V returned $($result.ReturnValue)). The VM's notes record its previous settings."
         }
     }
 }

@@ -3,38 +3,38 @@
 function Suspend-DroverNode {
     <#
     .SYNOPSIS
-    Pauses nodes and moves their VMs away.
+    Puts hosts into maintenance mode (Paused), and migrates their VMs to other hosts.
 
     .DESCRIPTION
-    With -WhatIf, the cluster plans the moves, and they are listed.
+    With -WhatIf, lists the planned migrations without starting them.
 
     .PARAMETER Name
-    The nodes, also from the pipeline.
+    The names of the nodes. Accepts pipeline input.
 
     .PARAMETER Drain
-    Required, because Drover always empties a node that it pauses.
+    Required, because Drover always drains a node when pausing it.
 
     .PARAMETER TargetNode
-    Where all VMs go. By default, the cluster chooses.
+    The destination host for all VMs. Default: the best host for each VM.
 
     .PARAMETER ForceDrain
-    Stops and restarts the VMs that cannot migrate live.
+    Shuts down VMs that cannot be live migrated, and starts them on another host.
 
     .PARAMETER LeaveOthers
-    Counts the node as drained although VMs that are only watched, or are not clustered, still run on it.
+    Treats the host as drained even if monitor-only or unclustered VMs are still running on it.
 
     .PARAMETER Immovable
-    What happens to VMs that cannot leave. Fail, the default, fails the drain, and Run lets them run on. Save and
-    ShutDown stop them until the node is resumed.
+    What to do with VMs that cannot be migrated. With Fail, the default, the drain fails. Run leaves the VMs running.
+    Save and ShutDown stop the VMs until the node is resumed.
 
     .PARAMETER Deadline
-    Gives up on the remaining VMs after this time, such as 00:10:00. By default, there is no limit.
+    Stops trying to move the remaining VMs after this time, such as 00:10:00. By default, there is no limit.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER Wait
-    Waits for the end and shows progress. It is an error if the operation does not complete.
+    Shows progress until the operation ends. Reports an error if the operation does not complete.
 
     .EXAMPLE
     Suspend-DroverNode hv1 -Drain -Wait -Reason patching
@@ -55,7 +55,7 @@ function Suspend-DroverNode {
 
     begin {
         if (-not $Drain -and -not $ForceDrain) {
-            $text = 'Drover always moves the VMs off a node that it pauses. Add -Drain.'
+            $text = 'Drover always drains a node when pausing it. Add -Drain.'
             $PSCmdlet.ThrowTerminatingError((New-Failure -Message $text -Kind 'Usage'))
         }
     }
@@ -73,23 +73,23 @@ function Suspend-DroverNode {
 function Resume-DroverNode {
     <#
     .SYNOPSIS
-    Returns paused nodes to service.
+    Ends the maintenance mode of hosts, so that they can run VMs again.
 
     .DESCRIPTION
-    With -WhatIf, the cluster plans the moves, and they are listed.
+    With -WhatIf, lists the planned migrations without starting them.
 
     .PARAMETER Name
-    The nodes, also from the pipeline.
+    The names of the nodes. Accepts pipeline input.
 
     .PARAMETER Failback
-    Whether the VMs that were drained come back: Immediate, NoFailback, or Policy for each VM's own setting.
+    Whether the VMs that were drained move back: Immediate, NoFailback, or Policy for each VM's own setting.
     By default, the cluster decides.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER Wait
-    Waits for the end and shows progress. It is an error if the operation does not complete.
+    Shows progress until the operation ends. Reports an error if the operation does not complete.
 
     .EXAMPLE
     Resume-DroverNode hv1 -Failback Immediate -Wait
@@ -117,25 +117,25 @@ function Resume-DroverNode {
 function Move-DroverVM {
     <#
     .SYNOPSIS
-    Moves VMs to another node.
+    Migrates VMs to another host.
 
     .DESCRIPTION
-    With -WhatIf, the cluster plans the moves, and they are listed.
+    With -WhatIf, lists the planned migrations without starting them.
 
     .PARAMETER Name
-    The VMs, also from the pipeline.
+    The names of the VMs. Accepts pipeline input.
 
     .PARAMETER Node
-    The target. By default, the cluster chooses.
+    The destination host. Default: the best available host.
 
     .PARAMETER MigrationType
     Live (the default), Quick to save and restore the VM, or Restart to shut it down and start it.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER NoWait
-    Returns the operation at once instead of waiting for its end.
+    Returns the operation immediately instead of waiting for it to finish.
 
     .EXAMPLE
     Get-DroverVM sql* | Move-DroverVM -Node hv2
@@ -162,7 +162,8 @@ function Move-DroverVM {
 function Select-DroverVMCopy {
     <#
     .SYNOPSIS
-    Chooses between a VM and a restored copy or replica that has taken its place. The other copy is not turned off.
+    Resolves a conflicting copy: selects the original VM, or the restored copy or replica that runs in its place. The
+    other copy is not turned off.
 
     .PARAMETER Name
     The VM.
@@ -171,7 +172,7 @@ function Select-DroverVMCopy {
     The host of the copy to keep.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Select-DroverVMCopy sql1 -Node hv2
@@ -189,16 +190,16 @@ function Select-DroverVMCopy {
 function Start-DroverVM {
     <#
     .SYNOPSIS
-    Starts VMs, and has the cluster keep them running.
+    Starts VMs. The cluster then keeps them running.
 
     .PARAMETER Name
-    The VMs, also from the pipeline.
+    The names of the VMs. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER NoWait
-    Returns the operation at once instead of waiting for its end.
+    Returns the operation immediately instead of waiting for it to finish.
 
     .EXAMPLE
     Get-DroverVM | Where-Object State -eq Off | Start-DroverVM
@@ -225,13 +226,13 @@ function Restart-DroverVM {
     Shuts running VMs down and starts them again. The cluster finishes a restart even if this command is interrupted.
 
     .PARAMETER Name
-    The VMs, also from the pipeline.
+    The names of the VMs. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER NoWait
-    Returns the operation at once instead of waiting for its end.
+    Returns the operation immediately instead of waiting for it to finish.
 
     .EXAMPLE
     Restart-DroverVM web1
@@ -254,19 +255,19 @@ function Restart-DroverVM {
 function Stop-DroverVM {
     <#
     .SYNOPSIS
-    Shuts VMs down, and has the cluster leave them off.
+    Shuts down VMs. The cluster does not restart them.
 
     .PARAMETER Name
-    The VMs, also from the pipeline.
+    The names of the VMs. Accepts pipeline input.
 
     .PARAMETER TurnOff
-    Cuts the power instead of asking the guest.
+    Turns the VM off immediately, without a guest shutdown.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .PARAMETER NoWait
-    Returns the operation at once instead of waiting for its end.
+    Returns the operation immediately instead of waiting for it to finish.
 
     .EXAMPLE
     Stop-DroverVM test1 -TurnOff

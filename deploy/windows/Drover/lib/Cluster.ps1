@@ -3,7 +3,7 @@
 function Get-DroverCapacity {
     <#
     .SYNOPSIS
-    Shows how many hosts may fail, and what the worst failures would do.
+    Shows how many simultaneous host failures the cluster can tolerate, and the effects of the worst failures.
 
     .EXAMPLE
     (Get-DroverCapacity).Tolerated
@@ -18,10 +18,10 @@ function Get-DroverCapacity {
 function Get-DroverIncident {
     <#
     .SYNOPSIS
-    Shows the last failure: its first sign, each VM's outage, and what is still to do.
+    Shows the last incident: the first symptom, each VM's outage, and what you still need to do.
 
     .PARAMETER Before
-    The last failure before this time.
+    Shows the last incident before this time.
 
     .EXAMPLE
     (Get-DroverIncident).Outages
@@ -41,13 +41,13 @@ function Get-DroverIncident {
 function Get-DroverAvailability {
     <#
     .SYNOPSIS
-    Shows each VM's share of time up, in all and by month, and its outages. Months begin in UTC.
+    Shows each VM's total and monthly uptime percentage, and its outages. Month boundaries are in UTC.
 
     .PARAMETER Name
-    Only these VMs.
+    The VMs to show. Default: all.
 
     .PARAMETER After
-    Only from this time on.
+    The start of the period to show.
 
     .EXAMPLE
     (Get-DroverAvailability sql1).Outages
@@ -79,13 +79,13 @@ function Get-DroverAvailability {
 function Disable-DroverFailover {
     <#
     .SYNOPSIS
-    Disarms the cluster: it fences, starts and moves nothing by itself.
+    Suspends automatic failover. The cluster stops fencing hosts, and stops starting and moving VMs automatically.
 
     .PARAMETER For
-    When it is armed again by itself. Default: never.
+    Resumes automatic failover after this time. By default, it stays suspended until you run Enable-DroverFailover.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Disable-DroverFailover -For 0:30 -Reason 'new switch'
@@ -97,16 +97,16 @@ function Disable-DroverFailover {
     )
 
     $request = if ($null -ne $For) { @{ length = Resolve-Duration -Caller $PSCmdlet -Value $For } } else { @{} }
-    Invoke-Change -Caller $PSCmdlet -Target 'the cluster' -Action 'disarm' -Method 'Disarm' -Request $request -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'the cluster' -Action 'suspend automatic failover' -Method 'Disarm' -Request $request -Reason $Reason
 }
 
 function Enable-DroverFailover {
     <#
     .SYNOPSIS
-    Arms the cluster again.
+    Resumes automatic failover.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Enable-DroverFailover
@@ -116,7 +116,7 @@ function Enable-DroverFailover {
         [string] $Reason
     )
 
-    Invoke-Change -Caller $PSCmdlet -Target 'the cluster' -Action 'arm' -Method 'Arm' -Request @{} -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'the cluster' -Action 'resume automatic failover' -Method 'Arm' -Request @{} -Reason $Reason
 }
 
 function Optimize-DroverCluster {
@@ -125,10 +125,10 @@ function Optimize-DroverCluster {
     Balances the hosts with a few live migrations.
 
     .PARAMETER Wait
-    Waits for the end and shows progress. It is an error if the operation does not complete.
+    Shows progress until the operation ends. Reports an error if the operation does not complete.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Optimize-DroverCluster -WhatIf
@@ -146,16 +146,16 @@ function Optimize-DroverCluster {
 function Clear-DroverNode {
     <#
     .SYNOPSIS
-    Evacuates nodes: moves as many of their VMs away as fit elsewhere, without pausing them.
+    Evacuates hosts: migrates their VMs to other hosts as far as capacity allows, without entering maintenance mode.
 
     .PARAMETER Name
-    The nodes, also from the pipeline.
+    The names of the nodes. Accepts pipeline input.
 
     .PARAMETER Wait
-    Waits for the end and shows progress. It is an error if the operation does not complete.
+    Shows progress until the operation ends. Reports an error if the operation does not complete.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Clear-DroverNode hv1 -Wait
@@ -178,13 +178,13 @@ function Clear-DroverNode {
 function Clear-DroverQuarantine {
     <#
     .SYNOPSIS
-    Lets quarantined nodes take VMs again.
+    Ends the quarantine of nodes, so that they can run VMs again.
 
     .PARAMETER Name
-    The nodes, also from the pipeline.
+    The names of the nodes. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Clear-DroverQuarantine hv1
@@ -208,10 +208,10 @@ function Clear-DroverFault {
     Clears nodes' hardware faults after a repair.
 
     .PARAMETER Name
-    The nodes, also from the pipeline.
+    The names of the nodes. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Clear-DroverFault hv1 -Reason 'new memory'
@@ -235,10 +235,10 @@ function Stop-DroverOperation {
     Cancels operations.
 
     .PARAMETER Id
-    The operations, also from the pipeline.
+    The IDs of the operations. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Get-DroverOperation | Where-Object State -eq Running | Stop-DroverOperation
@@ -260,7 +260,7 @@ function Stop-DroverOperation {
 function Get-DroverMaintenance {
     <#
     .SYNOPSIS
-    Shows the current or last maintenance run.
+    Shows the current or last rolling update.
 
     .EXAMPLE
     (Get-DroverMaintenance).Pending
@@ -277,32 +277,33 @@ function Get-DroverMaintenance {
 function Start-DroverMaintenance {
     <#
     .SYNOPSIS
-    Has the cluster update one host after the other. What is left out is taken from the settings maintenance.*.
+    Starts or schedules a rolling update. Parameters that you omit default to the maintenance.* settings.
 
     .PARAMETER Node
-    The hosts, in this order. By default, all that are up.
+    The hosts to update, in this order. Default: all hosts that are up.
 
     .PARAMETER At
-    When to begin: a DateTime, or text such as 2am or 'sat 02:00', which means the next one. By default, now.
+    When to start: a DateTime, or text such as 2am or 'sat 02:00', which means the next occurrence. Default: now.
 
     .PARAMETER Until
-    No host is begun after this time, such as 06:00, or 4h after the start.
+    Does not start updating another host after this time: a time such as 06:00, or a duration such as 4h, counted from
+    the start.
 
     .PARAMETER LeaveOthers
-    Reboots a host under VMs that are only watched, or are not in the cluster.
+    Updates and reboots a host even if monitor-only or unclustered VMs are still running on it.
 
     .PARAMETER Immovable
-    What happens to VMs that cannot leave. Fail fails the host, and Run lets them run on. Save and ShutDown stop them
-    for the reboot.
+    What to do with VMs that cannot be migrated. With Fail, the host's update fails. Run leaves the VMs running. Save
+    and ShutDown stop the VMs until the host returns to service.
 
     .PARAMETER MaxFailures
-    Goes on until more hosts than this have failed.
+    Stops the rolling update when the update has failed on more than this number of hosts.
 
     .PARAMETER Limit
-    The longest time for an update, for a drain and for each wait.
+    The time limit for each step: the drain, the update and each wait.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Start-DroverMaintenance -At '2027-01-09 02:00' -Until '2027-01-09 06:00'
@@ -325,7 +326,7 @@ function Start-DroverMaintenance {
     if ($LeaveOthers) { $request.leaveOthers = $true }
     if ($Immovable) { $request.immovable = $Immovable }
     if ($PSBoundParameters.ContainsKey('Limit')) { $request.limit = Resolve-Duration -Caller $PSCmdlet -Value $Limit }
-    Invoke-Change -Caller $PSCmdlet -Target 'a maintenance run' -Action 'start' -Method 'StartMaintenance' -Request $request -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'a rolling update' -Action 'start' -Method 'StartMaintenance' -Request $request -Reason $Reason
 }
 
 function Clear-DroverMissedUpdate {
@@ -337,7 +338,7 @@ function Clear-DroverMissedUpdate {
     The hosts. By default, all.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Clear-DroverMissedUpdate -Node hv3 -Reason 'updated manually'
@@ -354,10 +355,10 @@ function Clear-DroverMissedUpdate {
 function Resume-DroverMaintenance {
     <#
     .SYNOPSIS
-    Has the cluster go on with a maintenance run that is paused or has stopped.
+    Resumes a paused or stopped rolling update.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Resume-DroverMaintenance
@@ -367,16 +368,16 @@ function Resume-DroverMaintenance {
         [string] $Reason
     )
 
-    Invoke-Change -Caller $PSCmdlet -Target 'the maintenance run' -Action 'resume' -Method 'ResumeMaintenance' -Request @{} -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'the rolling update' -Action 'resume' -Method 'ResumeMaintenance' -Request @{} -Reason $Reason
 }
 
 function Suspend-DroverMaintenance {
     <#
     .SYNOPSIS
-    Makes the maintenance run stop once its current host is back.
+    Pauses the rolling update after the current host has returned to service.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Suspend-DroverMaintenance
@@ -386,16 +387,16 @@ function Suspend-DroverMaintenance {
         [string] $Reason
     )
 
-    Invoke-Change -Caller $PSCmdlet -Target 'the maintenance run' -Action 'pause' -Method 'PauseMaintenance' -Request @{} -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'the rolling update' -Action 'pause' -Method 'PauseMaintenance' -Request @{} -Reason $Reason
 }
 
 function Stop-DroverMaintenance {
     <#
     .SYNOPSIS
-    Ends the maintenance run. Its host returns to service, unless a command has begun there.
+    Cancels the rolling update. The current host returns to service, unless its update command has already started.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Stop-DroverMaintenance
@@ -405,5 +406,5 @@ function Stop-DroverMaintenance {
         [string] $Reason
     )
 
-    Invoke-Change -Caller $PSCmdlet -Target 'the maintenance run' -Action 'cancel' -Method 'CancelMaintenance' -Request @{} -Reason $Reason
+    Invoke-Change -Caller $PSCmdlet -Target 'the rolling update' -Action 'cancel' -Method 'CancelMaintenance' -Request @{} -Reason $Reason
 }

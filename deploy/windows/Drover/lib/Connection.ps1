@@ -14,28 +14,29 @@ function Get-DefaultCredentialFile {
 function Connect-DroverCluster {
     <#
     .SYNOPSIS
-    Chooses the cluster that the other commands of this session talk to.
+    Selects the cluster that the other Drover cmdlets in this session connect to.
 
     .DESCRIPTION
-    Without it, they ask the agent of this host at port 7480, with the file in DROVER_CREDENTIALS, or else as this
-    host's administrator.
-    Other hosts reach an agent only if "http" in its configuration lets them.
+    By default, the cmdlets connect to the local agent on port 7480. They use the credentials file in
+    DROVER_CREDENTIALS, or else this host's administrator credentials. An agent accepts remote connections only if the
+    "http" address in its configuration allows them.
 
     .PARAMETER Agent
-    Agents as NAME, NAME:PORT or a URL. The port is that of HTTP, by default 7480. If one fails, the next is asked.
+    The agents, as NAME, NAME:PORT or a URL. PORT is the HTTP port, by default 7480. If an agent is unreachable, the
+    next agent is tried.
 
     .PARAMETER CredentialFile
-    For a closed cluster: the file that "drover certs issue" has written. Default: DROVER_CREDENTIALS, or this host's
-    admin.pem if you may read it.
+    For a secured cluster: a credentials file from "drover certs issue". Default: DROVER_CREDENTIALS, or this host's
+    admin.pem if you have permission to read it.
 
     .PARAMETER Certificate
-    Instead of that file, a certificate with its key, such as one from Cert:\CurrentUser\My.
+    A certificate with its private key, for example from Cert:\CurrentUser\My, to use instead of -CredentialFile.
 
     .PARAMETER AuthorityFile
     With -Certificate: the cluster's ca.pem.
 
     .PARAMETER TimeoutSec
-    How long an agent may take, and how long a command waits for the election of a coordinator.
+    How many seconds to wait for an agent's response, and for the election of a coordinator.
 
     .EXAMPLE
     Connect-DroverCluster hv1, hv2, hv3 -CredentialFile ~\night-shift.pem
@@ -170,8 +171,8 @@ function Invoke-Method {
             $busy = $answer
         }
         if ($null -eq $busy) {
-            $remedy = 'To do: name the agents with Connect-DroverCluster, and for a closed cluster its -CredentialFile.'
-            throw (New-Failure -Message ((@('No agent answers.') + $silent + $remedy) -join "`n") -Kind 'Unreachable')
+            $remedy = 'To do: specify the agents with Connect-DroverCluster. For a secured cluster, add -CredentialFile.'
+            throw (New-Failure -Message ((@('No agent is reachable.') + $silent + $remedy) -join "`n") -Kind 'Unreachable')
         }
         if ($watch.Elapsed.TotalSeconds -gt $script:connection.TimeoutSec) {
             throw (ConvertTo-Failure -Answer $busy)

@@ -57,7 +57,7 @@ function Select-Named {
     foreach ($each in $Pattern) {
         $found = @($Item | Where-Object { $_.name -eq $each -or $_.name -like $each })
         if ($found.Count -eq 0 -and -not [WildcardPattern]::ContainsWildcardCharacters($each)) {
-            $Caller.WriteError((New-Failure -Message "There is no '$each'. $($Caller.MyInvocation.MyCommand.Name) lists all." -Kind 'Usage'))
+            $Caller.WriteError((New-Failure -Message "'$each' was not found. Run $($Caller.MyInvocation.MyCommand.Name) without a name to list all." -Kind 'Usage'))
         }
         foreach ($one in $found) {
             ConvertTo-DroverObject -Message $one -Type $Type
@@ -125,7 +125,8 @@ function Get-DroverVM {
     Names, with or without wildcards. Default: all.
 
     .PARAMETER Node
-    Only the VMs on this node: a name, or nodes from the pipeline. VMs of Get-VM from the pipeline stand for themselves.
+    Lists only the VMs on this node. Accepts nodes from the pipeline. If you pipe in VMs from Get-VM instead, those VMs
+    are listed.
 
     .EXAMPLE
     Get-DroverNode hv1 | Get-DroverVM sql*
@@ -157,13 +158,13 @@ function Get-DroverVM {
 function Get-DroverOperation {
     <#
     .SYNOPSIS
-    Lists drains, moves, starts and stops, the newest first.
+    Lists operations, such as drains, migrations, starts and stops, newest first.
 
     .PARAMETER Id
-    Only these operations.
+    The IDs of the operations to show. Default: all.
 
     .PARAMETER Wait
-    Waits for their end. It is an error if one does not complete.
+    Waits until the operations end. Reports an error if an operation does not complete.
 
     .EXAMPLE
     Get-DroverOperation | Where-Object State -eq Running | Get-DroverOperation -Wait
@@ -198,7 +199,7 @@ function Get-DroverEvent {
     Lists the latest events of all nodes, the oldest first.
 
     .PARAMETER Newest
-    How many events, counted after the filters.
+    The maximum number of events to return, after filtering.
 
     .PARAMETER VM
     Only events about this VM.
@@ -210,7 +211,7 @@ function Get-DroverEvent {
     Only events from this time on.
 
     .PARAMETER Severity
-    Only events of this severity or a worse one.
+    The minimum severity to show.
 
     .PARAMETER Search
     Only events with all of these words in their subject, text or user. Ignores case.

@@ -14,7 +14,7 @@ function ConvertTo-SettingText {
 function Get-DroverSetting {
     <#
     .SYNOPSIS
-    Lists the cluster's settings or those of a VM, with their meanings.
+    Lists the settings of the cluster or of a VM, with their descriptions.
 
     .PARAMETER Name
     Names, with or without wildcards. Default: all.
@@ -47,13 +47,13 @@ function Get-DroverSetting {
 function Set-DroverCluster {
     <#
     .SYNOPSIS
-    Changes the cluster's settings, all of them or none.
+    Changes cluster-wide settings. If one value is rejected, no setting is changed.
 
     .PARAMETER Setting
-    The new values by name. An empty one stands for the default.
+    A hashtable of setting names and new values. An empty value restores the default.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Set-DroverCluster @{ 'placement.spareHosts' = 1 }
@@ -70,7 +70,7 @@ function Set-DroverCluster {
 function Get-DroverRule {
     <#
     .SYNOPSIS
-    Lists the rules, and whether each holds now.
+    Lists the affinity and anti-affinity rules, and whether each is currently satisfied.
 
     .EXAMPLE
     Get-DroverRule | Where-Object Holds -eq $false
@@ -93,19 +93,20 @@ function Add-DroverRule {
     The name of the rule.
 
     .PARAMETER Kind
-    Whether the VMs keep apart or together.
+    Together for an affinity rule, or Separate for an anti-affinity rule.
 
     .PARAMETER VM
     The VMs, at least two.
 
     .PARAMETER By
-    What they share or do not share. Default: Host.
+    The fault domain that the rule applies to: Host, Rack or Site. Default: Host.
 
     .PARAMETER Enforced
-    VMs are moved for the rule, and wait rather than break it.
+    Makes the rule mandatory. VMs are migrated to satisfy the rule, and a VM stays off if starting it would violate the
+    rule.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Add-DroverRule controllers Separate dc1, dc2 -Enforced
@@ -131,10 +132,10 @@ function Remove-DroverRule {
     Removes rules. Their VMs stay where they are.
 
     .PARAMETER Name
-    The rules, also from the pipeline.
+    The names of the rules. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Remove-DroverRule controllers
@@ -172,19 +173,19 @@ function Get-DroverRack {
 function Set-DroverRack {
     <#
     .SYNOPSIS
-    Adds a rack, or replaces the rack with that name. Its nodes leave their former racks.
+    Adds a rack, or replaces the rack with that name. The nodes are removed from their previous racks.
 
     .PARAMETER Name
     The name of the rack.
 
     .PARAMETER Node
-    Its nodes.
+    The nodes in the rack.
 
     .PARAMETER Site
-    Its site. By default, it is a site of its own.
+    The site that contains the rack. By default, the rack counts as a separate site.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Set-DroverRack r1 hv1, hv2 -Site north
@@ -206,10 +207,10 @@ function Remove-DroverRack {
     Removes racks. Their nodes stay in the cluster.
 
     .PARAMETER Name
-    The racks, also from the pipeline.
+    The names of the racks. Accepts pipeline input.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Remove-DroverRack r1
@@ -230,10 +231,10 @@ function Remove-DroverRack {
 function Backup-DroverCluster {
     <#
     .SYNOPSIS
-    Writes the cluster's VMs, rules, racks and settings to a file for 'drover restore'.
+    Backs up the cluster database (the list of VMs, rules, racks and settings) to a file for 'drover restore'.
 
     .PARAMETER Path
-    A new file. An earlier backup is never replaced.
+    The file to create. An existing file is never overwritten.
 
     .EXAMPLE
     Backup-DroverCluster prod.backup
@@ -246,7 +247,7 @@ function Backup-DroverCluster {
 
     $file = $PSCmdlet.GetUnresolvedProviderPathFromPSPath($Path)
     if (Test-Path -LiteralPath $file) {
-        $PSCmdlet.ThrowTerminatingError((New-Failure -Message "$file exists. Name a new file." -Kind 'Usage'))
+        $PSCmdlet.ThrowTerminatingError((New-Failure -Message "$file exists. Specify a new file." -Kind 'Usage'))
     }
     [System.IO.File]::WriteAllText($file, (Invoke-Query -Caller $PSCmdlet -Method 'GetBackup').text)
     Get-Item -LiteralPath $file

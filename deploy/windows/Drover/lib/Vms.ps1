@@ -3,7 +3,7 @@
 function Find-DroverVM {
     <#
     .SYNOPSIS
-    Lists every VM that the hosts have, clustered or not, with the best care that it can get.
+    Lists all VMs on the hosts, including unclustered VMs, with the highest protection level that each supports.
 
     .PARAMETER Name
     Names, with or without wildcards. Default: all.
@@ -23,7 +23,7 @@ function Find-DroverVM {
 
     $answer = Invoke-Query -Caller $PSCmdlet -Method 'DiscoverVms' -Request @{ node = $Node }
     foreach ($silent in $answer.silentNodes) {
-        Write-Warning -Message (ConvertTo-Harmless -Text "The VMs of $($silent.key) are missing: $($silent.value)")
+        Write-Warning -Message (ConvertTo-Harmless -Text "The VMs of $($silent.key) are not listed: $($silent.value)")
     }
     Select-Named -Item @($answer.vms) -Pattern $Name -Type 'HostVM' -Caller $PSCmdlet
 }
@@ -31,25 +31,26 @@ function Find-DroverVM {
 function Add-DroverVM {
     <#
     .SYNOPSIS
-    Makes VMs clustered. A guest that runs is neither paused nor restarted.
+    Adds VMs to the cluster. A running VM is neither paused nor restarted.
 
     .PARAMETER Name
-    The VMs, also from the pipeline: of Get-VM, Get-DroverVM or Find-DroverVM.
+    The names of the VMs. Accepts pipeline input from Get-VM, Get-DroverVM or Find-DroverVM.
 
     .PARAMETER Node
-    The node that has the VM. By default, all are asked.
+    The host that the VM is on. By default, all hosts are searched.
 
     .PARAMETER HypervisorId
-    The VM's GUID, which chooses among several of one name.
+    The VM's GUID. Use it when several VMs have the same name.
 
     .PARAMETER Care
-    How much the cluster does for it. Default: the most that it can have.
+    The protection level: Watched (monitor only), Moved (migration only) or Protected (highly available). Default: the
+    highest level that the VM supports.
 
     .PARAMETER TakeOver
-    Takes a role out of its Windows failover cluster. The guest runs on.
+    Adopts a role from a Windows failover cluster. The VM keeps running.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Get-VM -ComputerName hv1, hv2 | Add-DroverVM
@@ -80,13 +81,14 @@ function Set-DroverVM {
     Changes the settings of VMs.
 
     .PARAMETER Name
-    The VMs, also from the pipeline: of Get-VM, Get-DroverVM or Find-DroverVM.
+    The names of the VMs. Accepts pipeline input from Get-VM, Get-DroverVM or Find-DroverVM.
 
     .PARAMETER Setting
-    The new values by name, as Get-DroverSetting -VM lists them. An empty one stands for the default.
+    A hashtable of setting names and new values. Get-DroverSetting -VM lists the names. An empty value restores the
+    default.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Get-VM sql* | Set-DroverVM -Setting @{ priority = 'high'; startAfter = 'dc1', 'dc2' }
@@ -109,13 +111,13 @@ function Set-DroverVM {
 function Remove-DroverVM {
     <#
     .SYNOPSIS
-    Takes VMs out of the cluster, and leaves the guests as they are.
+    Removes VMs from the cluster. The VMs are not stopped or deleted.
 
     .PARAMETER Name
-    The VMs, also from the pipeline: of Get-VM, Get-DroverVM or Find-DroverVM.
+    The names of the VMs. Accepts pipeline input from Get-VM, Get-DroverVM or Find-DroverVM.
 
     .PARAMETER Reason
-    Why, for the history.
+    The reason for the change, which is recorded in the events.
 
     .EXAMPLE
     Remove-DroverVM test1
