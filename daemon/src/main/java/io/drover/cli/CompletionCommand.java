@@ -19,9 +19,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "completion",
         description = {
-            "Prints a script that completes commands and options in your shell.",
-            "bash: source <(drover completion bash); zsh: the same; powershell: drover completion powershell | Out-String"
-                    + " | Invoke-Expression."
+            "Prints a tab completion script for your shell.",
+            "To load it in Bash or Zsh: source <(drover completion bash)."
+                    + " In PowerShell: drover completion powershell | Out-String | Invoke-Expression."
         })
 final class CompletionCommand extends BaseCommand {
     /** The supported shells. */

@@ -64,6 +64,9 @@ public final class Drover {
                     .flatMap(option -> option.stringValues().stream())
                     .forEach(size -> SizeText.warning(size, SizeText.Gb.BINARY).ifPresent(program::warn));
         }
+        parsed.asCommandLineList().stream()
+                .filter(CommandLine::isUsageHelpRequested)
+                .forEach(HelpSections::install);
         return new CommandLine.RunLast().execute(parsed);
     }
 
@@ -75,6 +78,7 @@ public final class Drover {
         boolean isGroup = !(at.getCommandSpec().userObject() instanceof Callable);
         boolean isMistyped = e instanceof CommandLine.UnmatchedArgumentException;
         if (isGroup && !isMistyped) {
+            HelpSections.install(at);
             program.note(at.getUsageMessage());
         }
         StringBuilder text = new StringBuilder("drover: ").append(e.getMessage());
@@ -98,8 +102,8 @@ public final class Drover {
         if (e instanceof CommandException failure) {
             return complain(failure);
         }
-        program.note("drover: " + at.getCommandSpec().qualifiedName() + " broke\n  why:   " + e
-                + "\n  to do: report it, with what DROVER_DEBUG=1 adds");
+        program.note("drover: " + at.getCommandSpec().qualifiedName() + " failed with an internal error" + "\n  why:   "
+                + e + "\n  to do: run the command again with DROVER_DEBUG=1, and include the output in a bug report");
         if (program.surroundings().variable("DROVER_DEBUG").isPresent()) {
             e.printStackTrace(program.surroundings().err());
         }

@@ -93,11 +93,11 @@ class AdministrationTest {
         Run.Result no = at("y").drover("node", "fence", "node1");
         assertThat(no.exit()).isEqualTo(1);
         assertThat(no.err()).isEqualTo("""
-                        fence node node1 (Paused, heard 0.4 s ago)
-                          - the voters end its lease; its fencing device, if it has one, switches it off
-                          - these are turned off there without a shutdown: web1
-                          - once it is sure to run no VMs, they start on other nodes
-                        to do it, type node1: nothing was changed
+                        fence node node1 (Paused, last heartbeat 0.4 s ago)
+                          - the voters revoke the node's lease, and its fencing device, if any, powers it off
+                          - these VMs are turned off without a guest shutdown: web1
+                          - when the node is fenced, the VMs start on other hosts
+                        to confirm, type node1: nothing was changed
                         """);
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
         Run.Result yes = at("node1").drover("node", "fence", "node1", "--reason", "smoke");
@@ -121,12 +121,15 @@ class AdministrationTest {
     void confirmingADeathNeedsAReasonAndWarnsOfTheSecondCopy() {
         Run.Result without = drover("node confirm-dead node1 --yes");
         assertThat(without.exit()).isEqualTo(2);
-        assertThat(without.err()).contains("needs a reason", "how you made sure that node node1 is off");
+        assertThat(without.err()).contains("needs a reason", "how you verified that node node1 is off");
         assertThat(contexts()).isEmpty();
         Run.Result done = drover("node confirm-dead node1 --yes --force --reason unplugged");
         assertThat(done.exit()).isZero();
         assertThat(done.err())
-                .contains("your word is the proof", "these start on other nodes at once: web1", "runs twice");
+                .contains(
+                        "Drover relies on your confirmation",
+                        "these VMs start on other hosts immediately: web1",
+                        "will run twice");
         assertThat(cluster.requests(ConfirmNodeDeadRequest.class).get(0).getForce())
                 .isTrue();
     }
@@ -138,7 +141,8 @@ class AdministrationTest {
                         .setFailover(FailoverPolicy.newBuilder().setDisarmed(true)))
                 .build());
         assertThat(drover("node fence node1 --dry-run").out())
-                .contains("they start on other nodes, after 'drover arm': the cluster is disarmed");
+                .contains(
+                        "the VMs start on other hosts (only after 'drover arm', because automatic failover is suspended)");
         assertThat(drover("status").out()).contains("Degraded, quorate, disarmed\n");
     }
 
@@ -187,7 +191,7 @@ class AdministrationTest {
         assertThat(contexts()).isEmpty();
         Run.Result result = at("y").drover("disarm", "--for", "2h", "--reason", "switches");
         assertThat(result.exit()).isZero();
-        assertThat(result.err()).contains("disarm the cluster for 2 h: automatic fencing");
+        assertThat(result.err()).contains("suspend automatic failover for 2 h: automatic fencing");
         DisarmRequest request = cluster.requests(DisarmRequest.class).get(1);
         assertThat(request.getLength().getSeconds()).isEqualTo(7200);
         assertThat(request.getContext().getReason()).isEqualTo("switches");
@@ -203,7 +207,7 @@ class AdministrationTest {
                         change settings of the cluster
                           lease.duration: 6s -> 4s (the default)
                           migrationsPerNode: 2 -> 4
-                        do it? [y/N]""");
+                        continue? [y/N]""");
         assertThat(cluster.requests(SetConfigRequest.class).get(0).getValuesMap())
                 .isEqualTo(Map.of("lease.duration", "", "migrationsPerNode", "4"));
         assertThat(drover("config set lease.duration").err()).contains("'lease.duration' (expected: NAME=VALUE)");

@@ -11,21 +11,27 @@ final class CommandsDocument {
     private static final String HEAD = """
             # Commands
 
-            Made from the program itself by `DocumentsTest`; do not edit.
+            Generated from the commands' help by `DocumentsTest`; do not edit.
 
-            Data goes to standard output, progress and notes to standard error. Every command takes the options of
-            [drover](#drover). A command that changes something shows what it will do and, at a terminal, asks first.
-            Ctrl-C stops the watching of an operation, never the operation.
+            Data goes to standard output. Progress and notes go to standard error. Every command accepts the options of
+            [drover](#drover). In a terminal, a command that changes something shows its plan and asks for confirmation.
+            Ctrl-C stops the progress display, but the operation continues.
 
-            Durations are written `500ms`, `90s`, `5m`, `1h30m`, `2d`; sizes `64MiB`, `4GiB` (powers of 1024).
-            The form of `-o json` is described in [json.md](json.md).
+            Write durations as `500ms`, `90s`, `5m`, `1h30m` or `2d`, and sizes as `64MiB` or `4GiB` (powers of 1024).
+            [JSON output](json.md) describes the format of `-o json`.
 
             ## Which agents are asked
 
-            The first of these that exists names the agents: `--agents`; the environment variable `DROVER_AGENTS`; the
-            file named by `DROVER_CLIENT_CONFIG`; `.drover/client.yaml` in the home folder, written by you
-            (`agents: [hv1:7443, hv2:7443]`); `.drover/local.yaml` there, written by `drover local up`; else an agent on
-            this host. They are tried in turn, two seconds each; any agent answers any question.
+            The list of agents comes from the first of these sources that exists:
+
+            1. The option `--agents`.
+            2. The environment variable `DROVER_AGENTS`.
+            3. The file that `DROVER_CLIENT_CONFIG` points to.
+            4. `.drover/client.yaml` in your home folder, with a line such as `agents: [hv1:7443, hv2:7443]`.
+            5. `.drover/local.yaml` in your home folder, which `drover local up` writes.
+            6. The agent on this host.
+
+            The command tries the agents in order, for two seconds each. Any agent can handle any request.
 
             ## Exit codes
 
@@ -66,6 +72,10 @@ final class CommandsDocument {
         }
         if (rows.length() > 0) {
             text.append("\n| | |\n|---|---|\n").append(rows);
+        }
+        List<String> examples = HelpSections.examples(command);
+        if (!examples.isEmpty()) {
+            text.append("\n```sh\n").append(String.join("\n", examples)).append("\n```\n");
         }
     }
 

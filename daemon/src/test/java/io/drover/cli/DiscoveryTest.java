@@ -93,7 +93,7 @@ class DiscoveryTest {
         for (String command : List.of("vm discover", "vm add --all")) {
             Run.Result result = drover(command);
             assertThat(result.exit()).isEqualTo(1);
-            assertThat(result.err()).contains("the VMs of node3 are missing: its agent does not answer");
+            assertThat(result.err()).contains("the VMs of node3 are not listed: its agent does not answer");
             assertThat(result.out()).contains("files");
         }
     }
@@ -148,9 +148,9 @@ class DiscoveryTest {
 
     @Test
     void namesAndAllExcludeEachOtherAndADiskBelongsToOneVm() {
-        assertThat(drover("vm add").err()).contains("no VM is named");
-        assertThat(drover("vm add dc1 --all").err()).contains("--all takes no names");
-        assertThat(drover("vm add a b --disk a.vhdx").err()).contains("belongs to one VM");
+        assertThat(drover("vm add").err()).contains("no VM was specified");
+        assertThat(drover("vm add dc1 --all").err()).contains("--all cannot be combined with VM names");
+        assertThat(drover("vm add a b --disk a.vhdx").err()).contains("VMs cannot share a disk");
         assertThat(added()).isEmpty();
     }
 }

@@ -90,7 +90,7 @@ class DocumentedCommandsTest {
     }
 
     /** What the program finds wrong with this line, if it is one of its own. */
-    private static Optional<String> complaint(String line) {
+    static Optional<String> complaint(String line) {
         List<String> words = WORD.matcher(END.matcher(line).replaceFirst(""))
                 .results()
                 .map(found -> Stream.of(found.group(1), found.group(2), found.group(3))

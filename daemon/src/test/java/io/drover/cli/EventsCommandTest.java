@@ -97,10 +97,10 @@ class EventsCommandTest {
     @ParameterizedTest
     @CsvSource({
         "--since soon, is not a time",
-        "--since 1h --until 2h, exchange them",
+        "--since 1h --until 2h, swap the two values",
         "--since 2999-01-01, is in the future",
         "--severity bad, choose info",
-        "--follow --until 1h, leave out --until"
+        "--follow --until 1h, omit --until"
     })
     void mistakeIsNamed(String options, String answer) {
         Run.Result result = new Run(home).drover(("events " + options).split(" "));

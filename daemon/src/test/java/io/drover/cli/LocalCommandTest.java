@@ -98,7 +98,7 @@ class LocalCommandTest {
         Files.writeString(mine.resolve("letter.txt"), "dear");
         Run.Result result = run().drover("local", "up", "--directory", mine.toString(), "--base-port", "0");
         assertThat(result.exit()).isEqualTo(2);
-        assertThat(result.err()).contains("holds something that is not a local cluster");
+        assertThat(result.err()).contains("contains files that do not belong to a local cluster");
         assertThat(mine.resolve("letter.txt")).exists();
     }
 
@@ -132,7 +132,7 @@ class LocalCommandTest {
         processes.forEach(process -> process.descendants().forEach(all::add));
         Run.Result down = run().drover("local", "down");
         assertThat(down.exit()).as(down.err()).isZero();
-        assertThat(down.err()).contains("its guests are off", "removed: ");
+        assertThat(down.err()).contains("the VMs are off", "removed: ");
         assertThat(all).noneMatch(ProcessHandle::isAlive);
         assertThat(home.resolve(".drover/local")).doesNotExist();
         assertThat(home.resolve(".drover/local.yaml")).doesNotExist();
@@ -156,7 +156,7 @@ class LocalCommandTest {
         assertThat(servers).noneMatch(ProcessHandle::isAlive);
         assertThat(home.resolve(".drover/local/node1.log")).exists();
         Run.Result up = up();
-        assertThat(up.err()).contains("removed what an earlier local cluster had left");
+        assertThat(up.err()).contains("removed the remains of an earlier local cluster");
         assertThat(up.exit()).isZero();
     }
 
@@ -166,7 +166,7 @@ class LocalCommandTest {
     void aClusterThatDoesNotComeUpIsStopped() {
         Run.Result up = up("--nodes", "3", "--start-timeout", "2s");
         assertThat(up.exit()).isEqualTo(1);
-        assertThat(up.err()).contains("was not ready within 2 s", "ending what was started");
+        assertThat(up.err()).contains("was not ready within 2 s", "stopping the processes that were started");
         // The second on a machine so busy that no agent has come to answering.
         assertThat(up.err()).containsAnyOf("2 of 3 nodes are Up", "no agent could be reached");
         assertThat(processes()).isEmpty();
@@ -213,7 +213,7 @@ class LocalCommandTest {
         assertThat(up.exit()).isEqualTo(1);
         // All of them do; whose end is seen first is chance.
         assertThat(up.err())
-                .containsPattern("the agent of node\\d ended by itself")
+                .containsPattern("the agent of node\\d exited unexpectedly")
                 .contains("NoSuchServices not found")
                 .containsPattern("node\\d\\.log");
     }

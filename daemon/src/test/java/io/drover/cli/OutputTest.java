@@ -75,7 +75,7 @@ class OutputTest {
 
     @Test
     void nodesThatCouldNotBeAskedForEventsAreNamed() {
-        assertThat(run("events").err()).isEqualTo("could not be asked: node3\n");
+        assertThat(run("events").err()).isEqualTo("events may be missing from these unresponsive nodes: node3\n");
     }
 
     private Run runner() {

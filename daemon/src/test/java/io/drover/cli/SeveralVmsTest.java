@@ -140,7 +140,7 @@ class SeveralVmsTest {
                 "name,memory/a,1GiB,extra | column without a name",
                 "name,memory/a,1GiB/,2GiB | VM number 2 of the file has no name",
                 "name/a/A | named twice",
-                "name,disk/a,one.vhdx/b,one.vhdx | several are given one.vhdx",
+                "name,disk/a,one.vhdx/b,one.vhdx | several VMs specify one.vhdx",
                 "name,memory/\"a,1GiB | quotation mark",
                 "Our VMs//name,memory/a,1GiB | no title above it",
                 "name,memory | has no row"

@@ -125,9 +125,9 @@ class WatchTest {
             process.destroyForcibly();
         }
         assertThat(Files.readString(home.resolve("err"))).endsWith("""
-                        stopped watching; drain of node1 goes on
+                        stopped watching; drain of node1 continues
                           watch it again: drover op watch op-7
-                          stop it:        drover op cancel op-7
+                          cancel it:      drover op cancel op-7
                         """);
         assertThat(cluster.requests()).hasOnlyElementsOfType(WatchOperationRequest.class);
     }

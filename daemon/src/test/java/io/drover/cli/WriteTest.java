@@ -120,7 +120,7 @@ class WriteTest {
         Run.Result result = run().drover("vm", "migrate", "web1", "--dry-run");
         assertThat(result.exit()).isEqualTo(3);
         assertThat(result.out()).endsWith("""
-                        what the hosts say: 2 objections
+                        compatibility check: 2 objections
                         VM    FROM   TO     SEVERITY  PROBLEM              WHY
                         web1  node1  node2  Error     INCOMPATIBLE_SWITCH  for a reason (to do: change it)
                         web1  node1  node2  Warning   NOT_KNOWN            for a reason (to do: change it)
@@ -139,8 +139,9 @@ class WriteTest {
         cluster.report(CompatibilityReport.getDefaultInstance());
         Run.Result result = run().drover("vm", "migrate", "web1", "--dry-run");
         assertThat(result.exit()).isZero();
-        assertThat(result.out()).endsWith("the hosts have no objections\n");
-        assertThat(run().drover("node", "drain", "node1", "--dry-run").out()).doesNotContain("the hosts");
+        assertThat(result.out()).endsWith("the hosts found no compatibility problems\n");
+        assertThat(run().drover("node", "drain", "node1", "--dry-run").out())
+                .doesNotContain("the hosts", "compatibility");
     }
 
     @Test
@@ -175,7 +176,7 @@ class WriteTest {
     void atATerminalItShowsThePlanAndAsksAndNoIsTheDefault() {
         Run.Result no = run().atTerminal("").drover("node", "evacuate", "node1");
         assertThat(no.exit()).isEqualTo(1);
-        assertThat(no.err()).contains("evacuate node node1: 1 VM moves", "do it? [y/N]", "nothing was changed");
+        assertThat(no.err()).contains("evacuate node node1: 1 VM moves", "continue? [y/N]", "nothing was changed");
         assertThat(contexts()).containsExactly(true);
         Run.Result yes = run().atTerminal("y").drover("node", "evacuate", "node1");
         assertThat(yes.exit()).isZero();

@@ -115,7 +115,7 @@ class AdministrationLabTest {
         assertThat(done("config", "set", "migrationsPerNode=", "retryDelay="))
                 .isEqualTo("cluster settings: migrationsPerNode as by default, retryDelay as by default\n");
         assertThat(done("config", "get", "migrationsPerNode")).contains("value         2\n");
-        assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("nothing had to change\n");
+        assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("no change was needed\n");
     }
 
     @Test

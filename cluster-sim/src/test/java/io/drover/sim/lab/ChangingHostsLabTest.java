@@ -130,7 +130,7 @@ class ChangingHostsLabTest {
         await().atMost(Lab.LIMIT)
                 .untilAsserted(() -> assertThat(
                                 run(forcing("--dry-run", "--timeout=10s")).all())
-                        .contains("exit code 0", "ZooKeeper go on without"));
+                        .contains("exit code 0", "ZooKeeper to continue without"));
         assertThat(run(forcing()).all()).contains("exit code 2", "needs confirmation");
         admin(forcing("--yes", "--timeout=2m"));
     }
@@ -174,7 +174,7 @@ class ChangingHostsLabTest {
         }
         await().atMost(Lab.LIMIT).until(() -> !node(2).agentRuns());
         for (int leaving : List.of(2, 2, 3)) {
-            assertThat(leave(leaving, "--limit=1m").all()).contains("exit code 0", "has left");
+            assertThat(leave(leaving, "--limit=1m").all()).contains("exit code 0", "was evicted; uninstall");
         }
 
         awaitMembers(4);

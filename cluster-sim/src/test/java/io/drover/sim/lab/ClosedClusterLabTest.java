@@ -75,7 +75,7 @@ class ClosedClusterLabTest {
                 "--disk",
                 guests.disk("vm1") + ":raw");
         awaitStatus(nodes.get(0), "(?s)Healthy.*3 of 3 answer.*vm1 +Running");
-        assertThat(admin("status")).doesNotContain("open:");
+        assertThat(admin("status")).doesNotContain("unauthenticated:");
         assertThat(Command.run(
                                 root.resolve("stranger"),
                                 Map.of(),
@@ -132,7 +132,7 @@ class ClosedClusterLabTest {
         Files.move(root.resolve("node1/zookeeper"), root.resolve("lost"));
         nodes.get(0).startAgent();
         awaitStatus(nodes.get(0), "(?s)node1 +Paused.*vm1 +Running");
-        assertThat(run("node", "replace", "node2").err()).contains("it is not down");
+        assertThat(run("node", "replace", "node2").err()).contains("the node is not down");
         admin("node", "leave", "--for-good", "--config", nodes.get(0).config().toString());
         assertThat(nodes.get(0).zookeeper()).isEmpty();
         await().atMost(Lab.LIMIT)
@@ -196,7 +196,7 @@ class ClosedClusterLabTest {
                 root.resolve(node.name()).toString()));
         arguments.add(IntStream.of(ports).mapToObj(Integer::toString).collect(Collectors.joining(",", "--ports=", "")));
         admin(arguments.toArray(String[]::new));
-        assertThat(run(arguments.toArray(String[]::new)).err()).contains("this host is set up already");
+        assertThat(run(arguments.toArray(String[]::new)).err()).contains("this host is already set up");
         admin("config", "check", node.config().toString());
         nodes.add(node);
         node.startAgent();

@@ -50,7 +50,7 @@ class HostShutdownLabTest {
         Command.Result leave = leave("--limit", "80s");
 
         assertThat(leave.code()).as(leave.all()).isZero();
-        assertThat(leave.err()).contains("node2: nothing is left here");
+        assertThat(leave.err()).contains("node2: the host is drained");
         VMS.forEach(vm ->
                 assertThat(lab.node("node2").guest(vm)).as(vm + " on node2").isEmpty());
         assertThat(Statuses.node(lab.status(), "node2").getState()).isEqualTo(NodeState.NODE_STATE_PAUSED);
@@ -85,7 +85,7 @@ class HostShutdownLabTest {
             Command.Result leave = leave("--limit", "3s");
 
             assertThat(leave.code()).as(leave.all()).isEqualTo(5);
-            assertThat(leave.err()).contains("node2 is not empty after 3 s", "still here: vm1, vm2");
+            assertThat(leave.err()).contains("node2 is not drained after 3 s", "VMs still on this host: vm1, vm2");
         } finally {
             Signals.send("CONT", servers);
         }

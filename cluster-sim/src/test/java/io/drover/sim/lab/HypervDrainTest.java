@@ -49,7 +49,7 @@ class HypervDrainTest {
                 .contains("\\\\\\\\fs\\\\vms\\\\" + moving);
         assertThat(cluster.succeeds("vm", "migrate", moving, "--dry-run").out())
                 .as("the hosts were asked")
-                .contains("the hosts have no objections");
+                .contains("the hosts found no compatibility problems");
         assertObjected(moving);
         assertThat(places()).as("nothing was begun").isEqualTo(before);
 

@@ -29,7 +29,7 @@ class IncidentLabTest {
                 .getTarget();
         Command.Result before = lab.drover("validate");
         assertThat(before.code()).as(before.all()).isZero();
-        assertThat(before.out()).contains("1 of 1 VM would run again", "to " + target);
+        assertThat(before.out()).contains("1 of 1 VM would fail over", "to " + target);
         assertThat(lab.drover("incident").out()).startsWith("the events show no failure");
 
         lab.node(host).crash();

@@ -28,7 +28,8 @@ class LocalTlsLabTest {
             assertThat(up.code()).as(up.all()).isZero();
             String agent = new ObjectMapper().readTree(up.out()).at("/agents/0").asText();
 
-            assertThat(drover(home, "upgrade status").out()).startsWith("feature level " + FeatureLevel.NEWEST);
+            assertThat(drover(home, "upgrade status").out())
+                    .startsWith("cluster functional level " + FeatureLevel.NEWEST);
             assertThat(drover(home, "config get lease.duration").out()).containsPattern("20 ?s");
             assertThat(drover(stranger, "node list --timeout 2s --agents " + agent)
                             .code())

@@ -44,8 +44,8 @@ class LostRecordsLabTest {
         lab.nodesBut("node3").forEach(LabNode::startAgent);
 
         lab.awaitStatus("safe mode", status -> lab.drover("status").all().contains("safe mode"));
-        assertThat(lab.drover("backup", backup).err()).contains("is not replaced");
-        assertThat(lab.drover("restore", backup).err()).contains("have not returned", "node3");
+        assertThat(lab.drover("backup", backup).err()).contains("was not overwritten");
+        assertThat(lab.drover("restore", backup).err()).contains("have not rejoined", "node3");
         lab.node("node3").startAgent();
         lab.awaitAllUp();
         lab.succeeds("restore", backup, "--dry-run");

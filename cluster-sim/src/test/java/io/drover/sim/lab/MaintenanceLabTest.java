@@ -64,7 +64,7 @@ class MaintenanceLabTest {
                 "maintenance", "run", "--nodes", first + "," + second, "--reboots", "--command", command(), "--yes");
         awaitWorkOn(first);
         assertThat(lab.drover("maintenance", "resume", "--command", "true").all())
-                .contains("the run belongs to");
+                .contains("the rolling update is orchestrated by");
         lab.succeeds("maintenance", "pause");
         restart(first);
         assertThat(run.result().out()).containsPattern(first + " +Done").containsPattern(second + " +Waiting .*paused");
@@ -113,7 +113,7 @@ class MaintenanceLabTest {
     @Test
     void capacityAndRacksAreShownAndRacksAreRestored() {
         assertThat(lab.drover("capacity").out())
-                .startsWith("1 host may fail at once: there is room for the VMs of 2, and the quorum survives 1");
+                .startsWith("1 host may fail at once: the spare capacity covers 2, and the quorum tolerates 1");
 
         String backup = lab.root().resolve("racks.backup").toString();
         lab.succeeds("rack", "set", "r1", "node1,NODE2", "--site", "north", "--uplink", "40Gbit");

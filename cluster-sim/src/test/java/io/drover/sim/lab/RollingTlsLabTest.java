@@ -54,7 +54,7 @@ class RollingTlsLabTest {
         }
 
         assertThat(lab.tryStatus()).as("the answer to a plain caller").isEmpty();
-        assertThat(admin(lab, "status").out()).doesNotContain("open:");
+        assertThat(admin(lab, "status").out()).doesNotContain("unauthenticated:");
         Command.Result drain = admin(lab, "node", "drain", "node1", "--wait");
         assertThat(drain.code()).as(drain.all()).isZero();
         assertThat(lab.truth("vm1").said().boots()).isEqualTo(1);

@@ -66,7 +66,7 @@ class UpgradeLabTest {
 
         upgrade(level);
         assertThat(lab.drover("upgrade", "status").out())
-                .contains("feature level " + level + (level < FeatureLevel.NEWEST ? "; raise it" : ""));
+                .contains("cluster functional level " + level + (level < FeatureLevel.NEWEST ? "; raise it" : ""));
         succeeds(NEW, "upgrade", "commit");
         assertThat(lab.status().getSettings().getFeatureLevel()).isEqualTo(FeatureLevel.NEWEST);
         if (level == FeatureLevel.NEWEST) {

@@ -144,7 +144,7 @@ class UsualMistakesLabTest {
         await().atMost(Lab.LIMIT)
                 .until(() -> drover("status --agents " + address).code() == 6);
 
-        assertThat(said(6, "status --agents " + address)).contains("check that the agents run", "--agents");
+        assertThat(said(6, "status --agents " + address)).contains("check that the agents are running", "--agents");
         await().atMost(Lab.LIMIT)
                 .untilAsserted(() -> assertThat(said(REFUSED, "vm migrate old --to node3 --type restart --dry-run"))
                         .contains("start the agent of node3"));

@@ -41,7 +41,7 @@ public record AgentAddress(String host, int port) {
         throw CommandException.of(
                 ExitCode.USAGE,
                 "agent address '" + text.strip() + "' is not valid",
-                "it comes from " + origin,
+                "the address comes from " + origin,
                 "write HOST:PORT, such as hv1:" + DEFAULT_PORT + " (ports 1 to 65535; an IPv6 address in brackets)");
     }
 

@@ -59,15 +59,16 @@ final class CallFailures {
             case UNIMPLEMENTED ->
                 problem(
                                 ProblemKind.PROBLEM_KIND_FAILED,
-                                "agent " + agent + " does not know this request",
-                                "its version differs from that of this command, the request needs TLS, or it is not an agent")
+                                "agent " + agent + " does not support this request",
+                                "the agent has a different version than this command, the request needs TLS, or the"
+                                        + " address belongs to another program")
                         .toBuilder()
                         .setCode(RefusalCode.UNKNOWN_CALL.label())
                         .build();
             default ->
                 problem(
                         ProblemKind.PROBLEM_KIND_FAILED,
-                        "agent " + agent + " failed on the request",
+                        "agent " + agent + " could not process the request",
                         status.getCode() + ": " + description);
         };
     }

@@ -299,24 +299,24 @@ public final class ClusterClient implements AutoCloseable {
                     ExitCode.UNREACHABLE,
                     "no agent could be reached",
                     contacts + "\nthe list comes from " + origin,
-                    "check that the agents run and that this machine reaches them",
-                    "name other agents with --agents HOST:PORT,...",
-                    "a closed cluster answers only to valid credentials: name their file in "
+                    "check that the agents are running and are reachable from this machine",
+                    "specify other agents with --agents HOST:PORT,...",
+                    "a secured cluster requires valid credentials: put the path of your credentials file in "
                             + AgentList.CREDENTIALS_VARIABLE);
         }
         if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED && !isChange) {
             return CommandException.of(
                     ExitCode.FAILED,
                     worst.getWhat(),
-                    "it or its host is overloaded, or hangs",
+                    "the agent or its host is overloaded or unresponsive",
                     "try again, or ask another agent with --agents HOST:PORT");
         } else if (worst.getKind() == ProblemKind.PROBLEM_KIND_FAILED) {
             return CommandException.of(
                     ExitCode.FAILED,
                     worst.getWhat(),
                     "the requested change may or may not have been made",
-                    "look with: drover status, drover op list",
-                    "give it more time with --timeout");
+                    "check the result with: drover status, drover op list",
+                    "allow more time with --timeout");
         }
         return CommandException.of(worst);
     }

@@ -8,13 +8,16 @@ import io.drover.proto.v1.ArmResponse;
 import picocli.CommandLine.Command;
 
 /** {@code drover arm}. */
-@Command(name = "arm", description = "Lets the cluster act by itself again: fence, fail over, evacuate, enforce rules.")
+@Command(
+        name = "arm",
+        description = "Resumes automatic failover after 'drover disarm'."
+                + " The cluster again fences hosts, fails VMs over, evacuates unhealthy hosts and" + " enforces rules.")
 public final class ArmCommand extends WriteCommand {
     @Override
     protected ExitCode run(ClusterClient client) {
         return carryOutChange(
                 client,
-                "arm the cluster: from now on it fences, starts and moves by itself",
+                "resume automatic failover: the cluster will fence hosts, and start and move" + " VMs automatically",
                 (stub, context) ->
                         stub.arm(ArmRequest.newBuilder().setContext(context).build()),
                 ArmResponse::getEffectsList);

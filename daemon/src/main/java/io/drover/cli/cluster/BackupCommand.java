@@ -24,7 +24,8 @@ import picocli.CommandLine.Parameters;
 /** {@code drover backup}. */
 @Command(
         name = "backup",
-        description = "Writes the cluster's VM definitions, rules and settings to a text file, and checks it.")
+        description = "Backs up the cluster database to a text file, and verifies the file."
+                + " The backup lists the VMs, rules and settings. It does not contain the VMs' files.")
 public final class BackupCommand extends BaseCommand.Client {
     @Parameters(paramLabel = "FILE", description = "The file to write or replace.")
     private @Nullable Path file;
@@ -34,7 +35,7 @@ public final class BackupCommand extends BaseCommand.Client {
         if (status.getCoordinator().isEmpty()) {
             throw CommandException.of(
                     ExitCode.NO_COORDINATOR,
-                    "the records cannot be read now",
+                    "the cluster database cannot be read now",
                     "there is no coordinator",
                     "drover status");
         }
@@ -53,17 +54,18 @@ public final class BackupCommand extends BaseCommand.Client {
         if (isInSafeMode(status) && Files.exists(target)) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    target + " is not replaced",
-                    "the cluster has lost records, which that file may hold",
+                    target + " was not overwritten",
+                    "the cluster database has lost data, and this backup may still contain that data",
                     "drover restore " + target,
-                    "or name a new file");
+                    "or specify a new file");
         }
         // A record that the coordinator cannot read is missing from the backup, and shows only here.
         status.getProblemsList().forEach(problem -> program().note("problem: " + problem));
         try {
             BackupFile.write(target, backup);
         } catch (IOException e) {
-            throw CommandException.of(ExitCode.FAILED, target + " is not written", e.toString(), "name another file");
+            throw CommandException.of(
+                    ExitCode.FAILED, target + " was not written", e.toString(), "specify another file");
         }
         program()
                 .printer()

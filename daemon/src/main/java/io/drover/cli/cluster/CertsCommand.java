@@ -34,7 +34,7 @@ import picocli.CommandLine.Parameters;
 /** {@code drover certs}. */
 @Command(
         name = "certs",
-        description = "Issues, lists and revokes the certificates of a closed cluster.",
+        description = "Issues, lists and revokes the certificates of a secured cluster.",
         subcommands = {
             CertsCommand.ListAll.class,
             CertsCommand.Issue.class,
@@ -73,9 +73,9 @@ public final class CertsCommand {
     }
 
     /** {@code drover certs issue}. */
-    @Command(name = "issue", description = "Writes the credentials of a person or a program to a new file.")
+    @Command(name = "issue", description = "Issues credentials for a user or a program, and writes them to a new file.")
     static final class Issue extends WriteCommand {
-        @Parameters(paramLabel = "NAME", description = "The holder, as the events will name them.")
+        @Parameters(paramLabel = "NAME", description = "The name of the user or program, as it will appear in events.")
         private String name = "";
 
         @Option(
@@ -89,7 +89,7 @@ public final class CertsCommand {
                 names = "--for",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description = "How long they are valid. Default: 365d.")
+                description = "How long the credentials are valid. Default: 365d.")
         private Duration lifetime = CertificateAuthority.LIFETIME;
 
         @Option(names = "--out", paramLabel = "FILE", description = "The file to write. Default: NAME.pem.")
@@ -116,21 +116,22 @@ public final class CertsCommand {
                     },
                     issued -> List.of(
                             "wrote " + file + " with certificate " + issued.getSerial(),
-                            "keep it secret, and name it in " + AgentList.CREDENTIALS_VARIABLE));
+                            "keep the file secret, and put its path in " + AgentList.CREDENTIALS_VARIABLE));
         }
     }
 
     /** {@code drover certs revoke}. */
-    @Command(name = "revoke", description = "Revokes certificates for good. All agents refuse them within seconds.")
+    @Command(name = "revoke", description = "Revokes certificates permanently. All agents reject them within seconds.")
     static final class Revoke extends WriteCommand {
         @Parameters(
                 paramLabel = "CERTIFICATE",
-                description = "A serial number, or a name for all of that holder's certificates.")
+                description = "A certificate's serial number, or a holder's name to revoke all of that"
+                        + " holder's certificates.")
         private String certificate = "";
 
         @Option(
                 names = "--force",
-                description = "Revoke it even if a running node uses it, or the cluster did not issue it.")
+                description = "Revoke the certificate even if a running node uses it, or the cluster did not issue it.")
         private boolean force;
 
         @Override
@@ -152,15 +153,16 @@ public final class CertsCommand {
     @Command(
             name = "renew",
             description = {
-                "Gives the agent that answers, and its host's administrator, new keys without a restart.",
-                "Agents do this by themselves four months before expiry."
+                "Renews the keys and certificates of one agent and of its host's administrator,"
+                        + " without a restart. Select the agent with --agents.",
+                "Agents renew these certificates automatically four months before they expire."
             })
     static final class Renew extends WriteCommand {
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "renew the certificates of the agent that answers",
+                    "renew the certificates of the connected agent",
                     (stub, context) -> ClusterClient.access(stub)
                             .renewCertificate(RenewCertificateRequest.newBuilder()
                                     .setContext(context)
@@ -170,9 +172,7 @@ public final class CertsCommand {
     }
 
     /** {@code drover certs init}. */
-    @Command(
-            name = "init",
-            description = "Writes a new certificate authority, for a cluster that was configured by hand.")
+    @Command(name = "init", description = "Creates a certificate authority for a cluster that was configured manually.")
     static final class Init extends BaseCommand {
         @Parameters(paramLabel = "CLUSTER", description = "Name of the cluster.")
         private String cluster = "";
@@ -204,9 +204,9 @@ public final class CertsCommand {
         if (Files.exists(file) || !Files.isWritable(file.resolveSibling("."))) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    file + " is not written",
-                    Files.exists(file) ? "it exists" : "its folder is missing or cannot be written",
-                    "name another with --out");
+                    file + " was not written",
+                    Files.exists(file) ? "the file already exists" : "its folder is missing or cannot be written",
+                    "specify another file with --out");
         }
         return file;
     }
@@ -216,7 +216,7 @@ public final class CertsCommand {
             PrivateFiles.write(file, text);
         } catch (IOException e) {
             throw CommandException.of(
-                    ExitCode.FAILED, file + " is not written", e.toString(), "name another with --out");
+                    ExitCode.FAILED, file + " was not written", e.toString(), "specify another file with --out");
         }
     }
 }

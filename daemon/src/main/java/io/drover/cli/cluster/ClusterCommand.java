@@ -32,14 +32,15 @@ import picocli.CommandLine.Parameters;
 /** {@code drover cluster}, and the two commands of {@code drover node} that add a host. */
 @Command(
         name = "cluster",
-        description = "Creates a cluster, or stops and starts all of it.",
+        description = "Creates a cluster, or stops and starts all of its VMs.",
         subcommands = {ClusterCommand.Create.class, ClusterPowerCommands.Stop.class, ClusterPowerCommands.Start.class})
 public final class ClusterCommand {
     /** {@code drover cluster create}. */
     @Command(
             name = "create",
-            description =
-                    "Makes this host the first node of a new, closed cluster: writes its configuration and keys, starts its agent, and waits until it is up. It may be repeated.")
+            description = "Creates a secured cluster with this host as its first node."
+                    + " Writes the host's configuration and keys, starts the agent, and waits until the"
+                    + " node is up. Safe to run again.")
     static final class Create extends SetupCommand {
         @Parameters(paramLabel = "NAME", arity = "0..1", description = "Name of the cluster. Default: drover.")
         private String cluster = "drover";
@@ -51,13 +52,14 @@ public final class ClusterCommand {
                 names = "--hosts",
                 split = ",",
                 paramLabel = "HOST",
-                description = "The other hosts. The command that each of them runs to join is printed.")
+                description = "The other hosts. A join command is printed for each of them.")
         private List<String> hosts = List.of();
 
         @Option(
                 names = "--witness",
                 paramLabel = "HOST",
-                description = "A third machine for two hosts, which only votes. The command that it runs is printed.")
+                description = "The witness of a two-host cluster: a third machine that votes and runs no VMs."
+                        + " A join command is printed for it.")
         private @Nullable String witness;
 
         @Mixin
@@ -120,19 +122,22 @@ public final class ClusterCommand {
     }
 
     /** {@code drover node token}. */
-    @Command(name = "token", description = "Prints a secret token with which one new host can join within an hour.")
+    @Command(
+            name = "token",
+            description = "Prints a secret token that lets one new host join the cluster."
+                    + " The token is valid for one hour.")
     public static final class Token extends WriteCommand.OfNode {
         @Option(
                 names = "--replaces",
                 paramLabel = "HOST",
-                description = "The address of a dead host whose ZooKeeper server the new one replaces.")
+                description = "The address of a failed host. The new host replaces that host's ZooKeeper server.")
         private String replaces = "";
 
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutAtOnce(
                     client,
-                    "let a host join as " + name,
+                    "create a join token for " + name,
                     (stub, context) -> ClusterClient.access(stub)
                             .createJoinToken(CreateJoinTokenRequest.newBuilder()
                                     .setContext(context)
@@ -149,15 +154,17 @@ public final class ClusterCommand {
     /** {@code drover node join}. */
     @Command(
             name = "join",
-            description =
-                    "Adds this host to a cluster: writes its configuration and keys, starts its agent, and waits until it is up. It may be repeated.")
+            description = "Adds this host to a cluster. Writes the host's configuration and keys, starts the"
+                    + " agent, and waits until the node is up. Safe to run again.")
     public static final class Join extends SetupCommand {
         @Parameters(
                 paramLabel = "TOKEN",
-                description = "What 'drover node token' printed, or @FILE for a file that holds it.")
+                description = "The token from 'drover node token', or @FILE to read the token from a file.")
         private String text = "";
 
-        @Option(names = "--witness", description = "Only vote, and run no VMs. A cluster of two hosts needs a witness.")
+        @Option(
+                names = "--witness",
+                description = "Join as a witness, which votes and runs no VMs. A two-host cluster needs a witness.")
         private boolean witness;
 
         @Override

@@ -45,7 +45,8 @@ final class ClusterPowerCommands {
             name = "stop",
             description = {
                 "Shuts all VMs down in reverse start order, and waits until the hosts can be switched off. The VMs start again when the hosts have restarted.",
-                "Exit code 5: the deadline passed, and VMs still run. Ctrl-C stops only the waiting."
+                "Exit code 5: VMs were still running at the deadline."
+                        + " Ctrl-C stops this command, but the shutdown continues."
             })
     static final class Stop extends WriteCommand {
         private static final Duration WITHOUT_DEADLINE = Duration.ofHours(1);
@@ -54,8 +55,9 @@ final class ClusterPowerCommands {
                 names = "--deadline",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description =
-                        "Give the order up in time for all VMs to be off after this long, such as 5m. Default: keep it, and wait up to 1h.")
+                description = "The time within which all VMs must be off, such as 5m."
+                        + " The shutdown order is abandoned if necessary to meet it."
+                        + " Default: keep the order, and wait up to 1h.")
         private @Nullable Duration deadline;
 
         private List<String> told = List.of();
@@ -71,7 +73,7 @@ final class ClusterPowerCommands {
             requireAnswer("");
             StopClusterResponse preview = write(client, call, true);
             preview.getNotesList().forEach(program()::note);
-            String title = "shut all VMs down until the hosts have restarted";
+            String title = "shut down all VMs, and keep them off until the hosts have restarted";
             if (isDryRun()) {
                 return dryRun(title, preview);
             } else if (!confirmedDanger(title, "stop")) {
@@ -94,7 +96,10 @@ final class ClusterPowerCommands {
             }
             if (stopOf(last).isEmpty()) {
                 throw CommandException.of(
-                        ExitCode.FAILED, "the cluster is not stopped", "it has been started again", "drover events");
+                        ExitCode.FAILED,
+                        "the cluster is not stopped",
+                        "the cluster was started again in the meantime",
+                        "drover events");
             }
         }
 
@@ -148,7 +153,8 @@ final class ClusterPowerCommands {
                             .setContext(context)
                             .setId(stop.getId())
                             .build()),
-                    answer -> List.of("the VMs start in their order; watch them: drover status --watch"));
+                    answer -> List.of(
+                            "the VMs are starting in their start order; to follow the progress: drover status --watch"));
         }
     }
 }

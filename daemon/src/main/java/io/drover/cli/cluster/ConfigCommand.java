@@ -29,13 +29,13 @@ import picocli.CommandLine.Parameters;
 /** {@code drover config}. */
 @Command(
         name = "config",
-        description = "Shows and changes the settings of the whole cluster.",
+        description = "Shows and changes cluster-wide settings.",
         subcommands = {ConfigCommand.Get.class, ConfigCommand.Set.class, ConfigCommand.CheckFile.class})
 public final class ConfigCommand {
     /** {@code drover config get}. */
-    @Command(name = "get", description = "Shows all settings, or one with what it means.")
+    @Command(name = "get", description = "Shows all settings, or one setting with its description.")
     static final class Get extends BaseCommand.Client {
-        @Parameters(paramLabel = "NAME", arity = "0..1", description = "The one to show. Default: all.")
+        @Parameters(paramLabel = "NAME", arity = "0..1", description = "The setting to show. Default: all.")
         private @Nullable String name;
 
         @Override
@@ -60,7 +60,7 @@ public final class ConfigCommand {
                     .orElseThrow(() -> CommandException.of(
                             ExitCode.USAGE,
                             "unknown setting '" + name + "'",
-                            "there are "
+                            "the settings are "
                                     + settings.stream().map(Setting::getName).collect(Collectors.joining(", ")),
                             "list them with: drover config get"));
         }
@@ -70,8 +70,8 @@ public final class ConfigCommand {
     @Command(
             name = "set",
             description = {
-                "Changes settings of the whole cluster, all of them or none.",
-                "An empty value, 'NAME=', stands for the default. 'drover config get' lists the settings."
+                "Changes cluster-wide settings. If one value is rejected, no setting is changed.",
+                "An empty value, 'NAME=', restores the default. 'drover config get' lists the settings."
             })
     static final class Set extends WriteCommand {
         @Parameters(paramLabel = "NAME=VALUE", arity = "1..*", description = "A setting and its new value.")
@@ -97,8 +97,8 @@ public final class ConfigCommand {
     @Command(
             name = "check",
             description = {
-                "Checks an agent's configuration file and its keys, without asking the cluster.",
-                "Exit code 2: they have errors."
+                "Checks an agent's configuration file and its TLS keys, without contacting the cluster.",
+                "Exit code 2: the file or the keys have errors."
             })
     static final class CheckFile extends BaseCommand {
         @Parameters(paramLabel = "FILE", description = "The configuration file.")
@@ -116,8 +116,11 @@ public final class ConfigCommand {
                                     .objectNode()
                                     .put("file", checked.file().toString())
                                     .put("tls", hasTls),
-                            () -> List.of(checked.file() + " is valid"
-                                    + (hasTls ? "" : "; without 'tls' the node is open to everybody who reaches it")));
+                            () -> List.of(
+                                    checked.file() + " is valid"
+                                            + (hasTls
+                                                    ? ""
+                                                    : "; without 'tls' the node is unauthenticated, so anyone who can reach it controls the cluster")));
             return ExitCode.DONE;
         }
     }

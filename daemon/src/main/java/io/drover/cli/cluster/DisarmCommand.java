@@ -16,21 +16,23 @@ import picocli.CommandLine.Option;
 @Command(
         name = "disarm",
         description = {
-            "Keeps the cluster from acting by itself, for planned work: automatic fencing, starts and"
-                    + " moves are off.",
-            "Leases still apply: a node that is cut off still pauses its VMs. Needs --reason."
+            "Suspends automatic failover for planned work."
+                    + " The cluster stops fencing hosts, and stops starting and moving VMs automatically.",
+            "Self-fencing stays active: a host that loses its lease still pauses its highly"
+                    + " available VMs. Requires --reason."
         })
 public final class DisarmCommand extends WriteCommand {
     @Option(
             names = "--for",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "Arm it again after this time, such as 2h. Default: only 'drover arm' does.")
+            description = "Resume automatic failover after this time, such as 2h."
+                    + " Default: it stays suspended until you run 'drover arm'.")
     private @Nullable Duration length;
 
     @Override
     protected ExitCode run(ClusterClient client) {
-        requireReason("why automatic action is switched off");
+        requireReason("why automatic failover is suspended");
         DisarmRequest.Builder request = DisarmRequest.newBuilder();
         String until = "until 'drover arm'";
         if (length != null) {
@@ -39,8 +41,8 @@ public final class DisarmCommand extends WriteCommand {
         }
         return carryOutChange(
                 client,
-                "disarm the cluster " + until
-                        + ": automatic fencing, starts and moves are off; VMs of a node that dies stay down",
+                "suspend automatic failover " + until
+                        + ": automatic fencing, starts and moves are off; if a host fails, its VMs stay down",
                 (stub, context) ->
                         stub.disarm(request.clone().setContext(context).build()),
                 DisarmResponse::getEffectsList);

@@ -14,8 +14,8 @@ final class NameOptions {
             names = "--names",
             split = ",",
             paramLabel = "NAME",
-            description =
-                    "The host names, domains, addresses and subnets for which the cluster's authority may vouch. Default: this host's domain and subnets.")
+            description = "The host names, domains, addresses and subnets for which the cluster's certificate"
+                    + " authority may issue certificates. Default: this host's domain and subnets.")
     private List<String> names = List.of();
 
     /** Returns the limits, which include the given hosts. Throws {@link CommandException} if one is malformed. */
@@ -26,7 +26,10 @@ final class NameOptions {
                     Stream.concat(hosts.stream(), wider.stream()).toList());
         } catch (IllegalArgumentException e) {
             throw CommandException.of(
-                    ExitCode.USAGE, "no authority is created", String.valueOf(e.getMessage()), "correct the names");
+                    ExitCode.USAGE,
+                    "the certificate authority was not created",
+                    String.valueOf(e.getMessage()),
+                    "correct the names");
         }
     }
 }

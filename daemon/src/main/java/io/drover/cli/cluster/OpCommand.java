@@ -21,8 +21,7 @@ import picocli.CommandLine.Parameters;
 /** {@code drover op}. */
 @Command(
         name = "op",
-        description =
-                "Lists, watches and cancels operations: the requests that the cluster carries out, and their progress.",
+        description = "Lists, watches and cancels operations, such as drains and migrations.",
         subcommands = {
             OpCommand.ListOperations.class,
             OpCommand.Show.class,
@@ -33,7 +32,7 @@ public final class OpCommand {
     /** {@code drover op list}. */
     @Command(name = "list", description = "Lists the operations, newest first.")
     static final class ListOperations extends BaseCommand.Client {
-        @Option(names = "--running", description = "Only running operations.")
+        @Option(names = "--running", description = "List only running operations.")
         private boolean running;
 
         @Override
@@ -52,9 +51,9 @@ public final class OpCommand {
     }
 
     /** {@code drover op show}. */
-    @Command(name = "show", description = "Shows one operation with what it did to each VM.")
+    @Command(name = "show", description = "Shows one operation, with its result for each VM.")
     static final class Show extends BaseCommand.Client {
-        @Parameters(paramLabel = "OPERATION", description = "Id of the operation.")
+        @Parameters(paramLabel = "OPERATION", description = "ID of the operation.")
         private String id = "";
 
         @Override
@@ -77,11 +76,13 @@ public final class OpCommand {
     @Command(
             name = "watch",
             description = {
-                "Shows the progress of an operation until it has ended; Ctrl-C stops watching, not the" + " operation.",
-                "Exit code 0: it completed; 1: it failed or was cancelled; 5: its deadline passed and something is left."
+                "Shows the progress of an operation until it ends."
+                        + " Ctrl-C stops this command, but the operation continues.",
+                "Exit code 0: the operation completed; 1: it failed or was cancelled; 5: it was"
+                        + " unfinished at its deadline."
             })
     static final class Watch extends BaseCommand.Client {
-        @Parameters(paramLabel = "OPERATION", description = "Id of the operation.")
+        @Parameters(paramLabel = "OPERATION", description = "ID of the operation.")
         private String id = "";
 
         @Override
@@ -94,11 +95,9 @@ public final class OpCommand {
     }
 
     /** {@code drover op cancel}. */
-    @Command(
-            name = "cancel",
-            description = "Cancels an operation: what has moved stays moved, the rest stays where it is.")
+    @Command(name = "cancel", description = "Cancels an operation. VMs that have already moved are not moved back.")
     static final class Cancel extends WriteCommand {
-        @Parameters(paramLabel = "OPERATION", description = "Id of the operation.")
+        @Parameters(paramLabel = "OPERATION", description = "ID of the operation.")
         private String id = "";
 
         @Override

@@ -27,13 +27,15 @@ import picocli.CommandLine.Parameters;
 /** {@code drover page}. */
 @Command(
         name = "page",
-        description = "Prints a link that logs in to the page once, or only the page's address if the cluster is open.",
+        description = "Prints a one-time login link for the web UI."
+                + " For an unauthenticated cluster, prints the address of the web UI.",
         subcommands = {PageCommand.ListLogins.class, PageCommand.LogOut.class})
 public final class PageCommand extends BaseCommand.Client {
     @Option(
             names = "--as",
             paramLabel = "NAME",
-            description = "Whom the events will name; only for administrators. Default: the name in your credentials.")
+            description = "The user name to record in events. Only administrators can set it."
+                    + " Default: the name in your credentials.")
     private String name = "";
 
     @Option(
@@ -46,7 +48,7 @@ public final class PageCommand extends BaseCommand.Client {
             names = "--for",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "How long the link waits to be opened; at most 1h. Default: 5m.")
+            description = "How long the link is valid, at most 1h. Default: 5m.")
     private @Nullable Duration lifetime;
 
     @Override
@@ -55,7 +57,7 @@ public final class PageCommand extends BaseCommand.Client {
         program().printer().print(() -> ProtoJson.tree(link), () -> List.of(link.getUrl()));
         if (link.hasExpires()) {
             program()
-                    .note("it works once, until "
+                    .note("the link works once, until "
                             + Quantities.date(
                                     link.getExpires(), program().surroundings().zone()));
         }
@@ -81,7 +83,7 @@ public final class PageCommand extends BaseCommand.Client {
     }
 
     /** {@code drover page logins}. */
-    @Command(name = "logins", description = "Lists who is logged in to the page.")
+    @Command(name = "logins", description = "Lists the users who are logged in to the web UI.")
     static final class ListLogins extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
@@ -105,9 +107,11 @@ public final class PageCommand extends BaseCommand.Client {
     }
 
     /** {@code drover page logout}. */
-    @Command(name = "logout", description = "Ends a person's logins. All hosts know within seconds.")
+    @Command(
+            name = "logout",
+            description = "Logs a user out of the web UI. This takes effect on all hosts within seconds.")
     static final class LogOut extends WriteCommand {
-        @Parameters(paramLabel = "NAME", description = "The person, as 'drover page logins' names them.")
+        @Parameters(paramLabel = "NAME", description = "The user, as listed by 'drover page logins'.")
         private String name = "";
 
         @Override

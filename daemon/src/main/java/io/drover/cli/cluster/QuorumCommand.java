@@ -22,7 +22,7 @@ import picocli.CommandLine.Option;
 /** {@code drover quorum}. */
 @Command(
         name = "quorum",
-        description = "Shows and changes which nodes vote on leases.",
+        description = "Shows the quorum, and changes which nodes are voters.",
         subcommands = {
             QuorumCommand.Show.class,
             QuorumCommand.AddVoter.class,
@@ -34,8 +34,8 @@ public final class QuorumCommand {
     @Command(
             name = "show",
             description = {
-                "Shows who votes, and which failure would stop the cluster now.",
-                "Exit code 4: too few voters answer, or there is no coordinator."
+                "Shows the voters, and which further failure would cause a loss of quorum.",
+                "Exit code 4: there is no quorum or no coordinator."
             })
     static final class Show extends BaseCommand.Client {
         @Override
@@ -53,14 +53,15 @@ public final class QuorumCommand {
             name = "add-voter",
             description = {
                 "Makes a node a voter.",
-                "Voters change one at a time: 'drover quorum show' says when it is done."
+                "The cluster changes one voter at a time."
+                        + " Use 'drover quorum show' to see when the change is complete."
             })
     static final class AddVoter extends WriteCommand.OfNode {
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "have node " + name + " vote on leases",
+                    "add node " + name + " to the voters",
                     (stub, context) -> stub.addVoter(AddVoterRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)
@@ -74,13 +75,15 @@ public final class QuorumCommand {
             name = "remove-voter",
             description = {
                 "Removes a node from the voters.",
-                "Voters change one at a time: 'drover quorum show' says when it is done."
+                "The cluster changes one voter at a time."
+                        + " Use 'drover quorum show' to see when the change is complete."
             })
     static final class RemoveVoter extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
-                description = "Remove it even if too few reachable voters remain. Then no node holds a lease, and all"
-                        + " VMs are paused. Without a terminal it needs --yes.")
+                description = "Remove the voter even if the cluster loses quorum."
+                        + " All leases then expire, and all highly available VMs are paused."
+                        + " Requires --yes when run without a terminal.")
         private boolean force;
 
         @Override
@@ -91,13 +94,12 @@ public final class QuorumCommand {
                             .setNode(name)
                             .setForce(force)
                             .build());
-            String title = "have node " + name + " stop voting on leases";
+            String title = "remove node " + name + " from the voters";
             return force
                     ? carryOutDanger(
                             client,
-                            title
-                                    + "\n  - even if too few reachable voters remain: then no node holds a lease, and all VMs"
-                                    + " are paused",
+                            title + "\n  - even if the cluster loses quorum: all leases then expire, and all highly"
+                                    + " available VMs are paused",
                             name,
                             call,
                             RemoveVoterResponse::getEffectsList)

@@ -23,9 +23,12 @@ import picocli.CommandLine.Command;
 @Command(
         name = "force",
         description = {
-            "Makes a minority go on alone after most hosts were lost. The last resort.",
-            "Switch every silent host off first: if one still runs, its VMs run twice.",
-            "Needs --reason, and --yes without a terminal. It ends when a majority is back."
+            "Forces quorum, so that the remaining nodes can run the cluster after a majority has"
+                    + " failed. Use it only as a last resort.",
+            "Power off every unresponsive host first."
+                    + " If one is still running, its VMs will run on two hosts at once (split brain).",
+            "Requires --reason, and --yes when run without a terminal."
+                    + " Forced quorum ends when a majority of the nodes is reachable again."
         })
 final class QuorumForceCommand extends WriteCommand {
     private static final String CONFIRMATION = "force";
@@ -33,14 +36,17 @@ final class QuorumForceCommand extends WriteCommand {
 
     @Override
     protected ExitCode run(ClusterClient client) {
-        requireReason("how you made sure that the silent hosts are off");
+        requireReason("how you verified that the unresponsive hosts are off");
         requireAnswer("");
         ForceEnsembleResponse planned = forceEnsemble(client, true);
         List<String> formerServers = planned.getFormerServersList();
         if (planned.getDroppedCount() > 0 || planned.getAcceptsDamage()) {
             String title = consequences(planned);
             if (isDryRun()) {
-                return dryRun(title + "\n  - then the voters are forced too, if they have no majority", planned);
+                return dryRun(
+                        title
+                                + "\n  - afterwards, the quorum of voters is also forced if no majority of them is reachable",
+                        planned);
             } else if (!confirmedDanger(title, CONFIRMATION)) {
                 return ExitCode.FAILED;
             }
@@ -50,11 +56,12 @@ final class QuorumForceCommand extends WriteCommand {
     }
 
     private static String consequences(ForceEnsembleResponse planned) {
-        String text = "have ZooKeeper go on";
+        String text = "force ZooKeeper to continue";
         if (planned.getDroppedCount() > 0) {
             text += " without " + String.join(", ", planned.getDroppedList())
                     + "\n  - changes that only those servers have stored are lost"
-                    + "\n  - if they still run, there are two clusters, and VMs run twice";
+                    + "\n  - if those servers are still running, the cluster splits in two, and VMs run"
+                    + " twice (split brain)";
         }
         return planned.getAcceptsDamage()
                 ? text + "\n  - the remaining server's data is damaged: all changes after the damage are lost"
@@ -86,10 +93,11 @@ final class QuorumForceCommand extends WriteCommand {
                 .filter(node -> node.getState() == NodeState.NODE_STATE_ISOLATED)
                 .map(NodeStatus::getName)
                 .collect(Collectors.joining(", "));
-        String title = "have the nodes that answer go on alone";
+        String title = "force quorum with only the reachable nodes";
         if (status.getQuorum().getSpare() < 0 && !silent.isEmpty()) {
-            title += "\n  - your word is the proof that these are off: " + silent
-                    + "\n  - their VMs start elsewhere at once; one that still runs there is ruined";
+            title += "\n  - you confirm that these nodes are off, which Drover cannot verify: " + silent
+                    + "\n  - their VMs start on other hosts immediately; a VM that is still running on its"
+                    + " old host will corrupt its disks";
         }
         if (isDryRun()) {
             return dryRun(title, planned);

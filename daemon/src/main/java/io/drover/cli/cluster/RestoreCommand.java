@@ -47,18 +47,19 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "restore",
         description = {
-            "Adds what a backup has and the cluster lacks, and ends safe mode. Running VMs are taken as they are, never stopped.",
-            "Exit code 3: something was refused; the command may be repeated."
+            "Restores missing entries of the cluster database from a backup. Also ends safe mode."
+                    + " Running VMs are added in their current state, and are never stopped.",
+            "Exit code 3: the restore, or a part of it, was refused. It is safe to run the command again."
         })
 public final class RestoreCommand extends WriteCommand {
-    @Parameters(paramLabel = "FILE", description = "The backup.")
+    @Parameters(paramLabel = "FILE", description = "The backup file.")
     private @Nullable Path file;
 
     @Option(
             names = "--confirmed-off",
             paramLabel = "NODE",
-            description =
-                    "A node of the backup that has not returned, and that you have made sure is off; may be repeated.")
+            description = "Confirm that a node in the backup, which has not rejoined the cluster, is powered off."
+                    + " May be repeated.")
     private List<String> confirmedOff = List.of();
 
     /**
@@ -106,9 +107,9 @@ public final class RestoreCommand extends WriteCommand {
         } catch (IOException e) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    file + " is no usable backup",
+                    file + " is not a usable backup",
                     String.valueOf(e.getMessage()),
-                    "agents keep others in 'backups' in their data folder");
+                    "try one of the automatic backups, under 'backups' in an agent's data folder");
         }
     }
 
@@ -116,9 +117,9 @@ public final class RestoreCommand extends WriteCommand {
         if (!backup.getCluster().equals(now.getCluster())) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    "nothing is restored",
+                    "nothing was restored",
                     "the backup is of cluster " + backup.getCluster() + ", and this is " + now.getCluster(),
-                    "name the other cluster with --agents");
+                    "connect to the backup's cluster with --agents");
         }
         // The coordinator cannot wait for a node of which it has no record.
         List<String> unknown = backup.getNodesList().stream()
@@ -127,10 +128,10 @@ public final class RestoreCommand extends WriteCommand {
         if (!unknown.isEmpty()) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    "nothing is restored",
-                    "these nodes have not returned, and may be running VMs: " + String.join(", ", unknown),
+                    "nothing was restored",
+                    "these nodes have not rejoined, and may be running VMs: " + String.join(", ", unknown),
                     "start their agents",
-                    "if you have made sure that one is off: add --confirmed-off NODE");
+                    "if you have verified that a node is off: add --confirmed-off NODE");
         }
         Backup.Builder missing = backup.toBuilder()
                 .clearNodes()
@@ -213,7 +214,7 @@ public final class RestoreCommand extends WriteCommand {
                                     () -> addOffOrAdopt(client, vm)));
         });
         if (isInSafeMode) {
-            steps.add(new Step("arm the cluster", false, () -> arm(client)));
+            steps.add(new Step("resume automatic failover", false, () -> arm(client)));
         }
         return steps;
     }
@@ -262,8 +263,8 @@ public final class RestoreCommand extends WriteCommand {
             throw CommandException.of(
                     ExitCode.REFUSED,
                     "the cluster stays in safe mode",
-                    "not everything is restored",
-                    "repeat this, or go on without the rest: drover arm");
+                    "part of the backup was not restored",
+                    "run this command again, or leave safe mode without the missing entries: drover arm");
         }
         write(
                 client,

@@ -49,8 +49,8 @@ abstract class SetupCommand extends BaseCommand {
     @Option(
             names = "--address",
             paramLabel = "HOST",
-            description =
-                    "Name or address at which the other hosts reach this one. Default: its name, or its only address.")
+            description = "The name or address that other hosts use to reach this host."
+                    + " Default: the host's name, or its only address.")
     private @Nullable String address;
 
     @Option(
@@ -63,35 +63,38 @@ abstract class SetupCommand extends BaseCommand {
             names = "--ports",
             split = ",",
             paramLabel = "PORT",
-            description =
-                    "The ports for gRPC, HTTP, and ZooKeeper's clients, quorum and election. Default: 7443,7480,2181,2888,3888.")
+            description = "Five ports, in this order: gRPC, HTTP, ZooKeeper client, ZooKeeper quorum and"
+                    + " ZooKeeper election. Default: 7443,7480,2181,2888,3888.")
     private List<Integer> ports = List.of(7443, 7480, 2181, 2888, 3888);
 
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "The configuration file to write. Default: that of the installed package, or .drover/agent.yaml in the home folder.")
+            description = "The configuration file to write. Default: the installed package's configuration"
+                    + " file, or .drover/agent.yaml in the home folder.")
     private @Nullable Path config;
 
     @Option(
             names = "--data",
             paramLabel = "DIR",
-            description =
-                    "The data folder. Default: that of the installed package, or .drover/data in the home folder.")
+            description = "The data folder. Default: the installed package's data folder, or .drover/data in"
+                    + " the home folder.")
     private @Nullable Path data;
 
     @Option(names = "--no-start", description = "Write the files, but do not start the agent.")
     private boolean noStart;
 
-    @Option(names = "--dry-run", description = "Check this host and show its configuration; change nothing.")
+    @Option(
+            names = "--dry-run",
+            description =
+                    "Check this host and show the configuration that would be written, without changing anything.")
     private boolean dryRun;
 
     @Option(
             names = "--start-timeout",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "How long the node may take to come up. Default: 2m.")
+            description = "How long to wait until the node is up. Default: 2m.")
     private Duration startTimeout = Duration.ofMinutes(2);
 
     /** Obtains this host's place in the cluster, and the cluster's keys. */
@@ -114,7 +117,7 @@ abstract class SetupCommand extends BaseCommand {
     /** Tells how to go on, once the node is up. */
     void whatNext(ClusterClient client, GetStatusResponse status) {
         program().note("to add a host: drover node token NAME");
-        program().note("to protect the hosts' VMs: drover vm add --all");
+        program().note("to make the hosts' VMs highly available: drover vm add --all");
     }
 
     boolean isWitness() {
@@ -147,7 +150,7 @@ abstract class SetupCommand extends BaseCommand {
                     ExitCode.FAILED,
                     "this host is not set up",
                     e.toString(),
-                    "check the permissions, or name other places with --config and --data");
+                    "check the permissions, or specify other paths with --config and --data");
         }
     }
 
@@ -166,9 +169,9 @@ abstract class SetupCommand extends BaseCommand {
                         + host.tls().path());
         if (!AuthorityNames.covers(CertifiedKey.read(host.tls().authority()).certificate(), host.address())) {
             program()
-                    .warn(
-                            "the cluster's authority may not vouch for " + host.address()
-                                    + ", so browsers and Prometheus will refuse this host's page; give it your own certificate with page.certificate");
+                    .warn("the cluster's certificate authority is not permitted to certify " + host.address()
+                            + ", so browsers and Prometheus will reject this host's certificate; configure your"
+                            + " own certificate with page.certificate");
         }
         program().note(host.pointClient(program().surroundings().folder().resolve(AgentList.OWN_FILE)));
         Optional<String> started = noStart ? Optional.empty() : AgentStarter.start(host.config());
@@ -182,7 +185,7 @@ abstract class SetupCommand extends BaseCommand {
     }
 
     private ExitCode goOn(NewHost host) throws IOException {
-        program().note("this host is set up already, and " + host.config() + " is left as it is");
+        program().note("this host is already set up, so " + host.config() + " was not changed");
         if (dryRun || noStart) {
             return ExitCode.DONE;
         }
@@ -246,6 +249,8 @@ abstract class SetupCommand extends BaseCommand {
                         && (node.getState() == NodeState.NODE_STATE_UP
                                 || node.getState() == NodeState.NODE_STATE_PAUSED)
                         && node.getClosedForCount() == 0);
-        return isUp ? Optional.empty() : Optional.of("it is not up; " + String.join("; ", status.getProblemsList()));
+        return isUp
+                ? Optional.empty()
+                : Optional.of("the node is not up; " + String.join("; ", status.getProblemsList()));
     }
 }

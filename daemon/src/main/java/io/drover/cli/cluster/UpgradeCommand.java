@@ -19,11 +19,13 @@ import picocli.CommandLine.Command;
 /** {@code drover upgrade}. */
 @Command(
         name = "upgrade",
-        description = "Shows and completes a rolling upgrade.",
+        description = "Shows and completes an upgrade of Drover.",
         subcommands = {UpgradeCommand.Show.class, UpgradeCommand.Commit.class})
 public final class UpgradeCommand {
     /** {@code drover upgrade status}. */
-    @Command(name = "status", description = "Shows the cluster's feature level, and each node's version and level.")
+    @Command(
+            name = "status",
+            description = "Shows the cluster functional level, and each node's version and supported level.")
     static final class Show extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
@@ -33,7 +35,7 @@ public final class UpgradeCommand {
                 throw CommandException.of(
                         ExitCode.NO_COORDINATOR,
                         "the versions are unknown",
-                        "no node coordinates the cluster",
+                        "there is no coordinator",
                         "drover status");
             }
             printer.print(() -> ProtoJson.tree(status), () -> lines(status, printer.colours()));
@@ -49,8 +51,8 @@ public final class UpgradeCommand {
                             node.hasFeatureLevel() ? node.getFeatureLevel() : "unknown"));
             int level = Math.max(FeatureLevel.FIRST, status.getSettings().getFeatureLevel());
             boolean isDue = status.getNodesList().stream().allMatch(node -> node.getFeatureLevel() > level);
-            List<String> lines = new ArrayList<>(
-                    List.of("feature level " + level + (isDue ? "; raise it with: drover upgrade commit" : ""), ""));
+            List<String> lines = new ArrayList<>(List.of(
+                    "cluster functional level " + level + (isDue ? "; raise it with: drover upgrade commit" : ""), ""));
             lines.addAll(table.lines(colours));
             return lines;
         }
@@ -60,15 +62,16 @@ public final class UpgradeCommand {
     @Command(
             name = "commit",
             description = {
-                "Lets the cluster store the formats of its new version, once all nodes run it.",
-                "After that, no node can go back to the old version."
+                "Raises the cluster functional level, which enables the new version's features."
+                        + " Upgrade all nodes first.",
+                "Afterwards, no node can be downgraded to the old version."
             })
     static final class Commit extends WriteCommand {
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "raise the feature level: no node can go back to the old version",
+                    "raise the cluster functional level: afterwards, no node can be downgraded to the old version",
                     (stub, context) -> stub.commitUpgrade(CommitUpgradeRequest.newBuilder()
                             .setContext(context)
                             .build()),

@@ -29,9 +29,9 @@ public record AgentFile(Path file, Services.LocalAgent content) {
         } catch (IllegalArgumentException e) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    "the configuration is not accepted",
+                    "the configuration is not valid",
                     String.valueOf(e.getMessage()),
-                    "correct the file, or name the one that this host's agent uses");
+                    "correct the file, or specify the file that this host's agent uses");
         }
     }
 

@@ -36,7 +36,7 @@ public abstract class BaseCommand implements Callable<Integer> {
 
     /** Asks for confirmation. If declined, prints that nothing was changed. */
     public final boolean confirmed() {
-        String answer = answerTo("do it? [y/N] ").toLowerCase(Locale.ROOT);
+        String answer = answerTo("continue? [y/N] ").toLowerCase(Locale.ROOT);
         return agreed(answer.equals("y") || answer.equals("yes"));
     }
 

@@ -8,16 +8,16 @@ import picocli.CommandLine.Option;
 public final class DrainOptions {
     @Option(
             names = "--leave-others",
-            description =
-                    "Count a host as drained although VMs that are only watched, or are not in the cluster, still run on it.")
+            description = "Treat a host as drained even if monitor-only or unclustered VMs are still running on it.")
     private boolean leaveOthers;
 
     @Option(
             names = "--immovable",
             paramLabel = "CHOICE",
             converter = Choices.IfImmovable.class,
-            description =
-                    "For VMs that cannot leave. fail: the drain fails; run: they run on; save or shut-down: until the node is resumed. Default: fail.")
+            description = "What to do with VMs that cannot be migrated."
+                    + " fail: the drain fails; run: leave them running; save or shut-down: save them or"
+                    + " shut them down until the node is resumed. Default: fail.")
     private Immovable immovable = Immovable.FAIL;
 
     public DrainPolicy policy() {

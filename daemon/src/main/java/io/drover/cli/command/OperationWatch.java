@@ -89,7 +89,7 @@ public final class OperationWatch {
             }
         }
         if (remedies.isEmpty()) {
-            remedies.add("look with: drover op show " + operation.getId());
+            remedies.add("see the details: drover op show " + operation.getId());
         }
         String end = operation.getState() == OperationState.OPERATION_STATE_CANCELLED ? " was cancelled" : " failed";
         String message = operation.getMessage().isEmpty() ? "" : ": " + operation.getMessage();
@@ -107,9 +107,8 @@ public final class OperationWatch {
     private void sayThatItGoesOn(OperationRecord operation) {
         boolean known = !operation.getNode().isEmpty() || !operation.getVm().isEmpty();
         String title = known ? StateLabels.title(operation) : "operation " + operation.getId();
-        program.note("stopped watching; " + title + " goes on"
-                + "\n  watch it again: drover op watch " + operation.getId()
-                + "\n  stop it:        drover op cancel " + operation.getId());
+        program.note("stopped watching; " + title + " continues" + "\n  watch it again: drover op watch "
+                + operation.getId() + "\n  cancel it:      drover op cancel " + operation.getId());
     }
 
     public static void removeHook(Thread hook) {

@@ -16,11 +16,14 @@ public final class PeriodOptions {
     @Option(
             names = "--since",
             paramLabel = "TIME",
-            description =
-                    "Only from then on: an age such as 2h, today's 14:30, 'yesterday 10pm', a date, or '2026-03-01 14:30'.")
+            description = "The start of the period: an age such as 2h, a time today such as 14:30, 'yesterday"
+                    + " 10pm', a date, or '2026-03-01 14:30'.")
     private String since = "";
 
-    @Option(names = "--until", paramLabel = "TIME", description = "Only before then, written as for --since.")
+    @Option(
+            names = "--until",
+            paramLabel = "TIME",
+            description = "The end of the period, in the same formats as --since.")
     private String until = "";
 
     /**
@@ -34,7 +37,7 @@ public final class PeriodOptions {
         Optional<Instant> to = time("--until", until, now);
         if (from.isPresent() && to.isPresent() && !from.get().isBefore(to.get())) {
             throw CommandException.of(
-                    ExitCode.USAGE, "--since " + since + " is not before --until " + until, "", "exchange them");
+                    ExitCode.USAGE, "--since " + since + " is not before --until " + until, "", "swap the two values");
         }
         if (from.filter(now.toInstant()::isBefore).isPresent()) {
             throw CommandException.of(

@@ -25,7 +25,7 @@ import picocli.CommandLine.ScopeType;
 /** The global options and the state that all commands share. */
 @Command(
         name = "drover",
-        description = "Keeps the virtual machines of a cluster of hosts running.",
+        description = "High availability for Hyper-V and QEMU virtual machines.",
         mixinStandardHelpOptions = true,
         versionProvider = RootCommand.Version.class,
         scope = ScopeType.INHERIT,
@@ -41,10 +41,11 @@ public final class RootCommand {
             names = "--agents",
             scope = ScopeType.INHERIT,
             paramLabel = "HOST:PORT,...",
-            description = "Agents to ask, in this order. Default: $DROVER_AGENTS, or the file named by"
-                    + " $DROVER_CLIENT_CONFIG, or .drover/client.yaml in the home folder, or the cluster of"
-                    + " 'drover local up', or this host. A closed cluster also needs the file named by"
-                    + " $DROVER_CREDENTIALS, or by 'credentials' in the client file.")
+            description = "The agents to contact, in this order."
+                    + " Default: the first available of $DROVER_AGENTS, the client file in"
+                    + " $DROVER_CLIENT_CONFIG, .drover/client.yaml in the home folder, the cluster of"
+                    + " 'drover local up', and this host. A secured cluster also requires a credentials"
+                    + " file: set $DROVER_CREDENTIALS, or 'credentials' in the client file.")
     private @Nullable String agents;
 
     @Option(
@@ -58,14 +59,14 @@ public final class RootCommand {
     @Option(
             names = {"-y", "--yes"},
             scope = ScopeType.INHERIT,
-            description = "Do not ask before changing something.")
+            description = "Do not ask for confirmation.")
     private boolean yes;
 
     @Option(
             names = "--reason",
             scope = ScopeType.INHERIT,
             paramLabel = "TEXT",
-            description = "Reason for the change; recorded in the events with your name.")
+            description = "The reason for the change. It is recorded in the events with your name.")
     private String reason = "";
 
     @Option(
@@ -73,13 +74,15 @@ public final class RootCommand {
             scope = ScopeType.INHERIT,
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "How long a change waits for a coordinator, and a watch for an agent. Default: 30s.")
+            description = "How long to wait for a coordinator when making a change, or for an agent when"
+                    + " watching progress. Default: 30s.")
     private Duration timeout = DEFAULT_TIMEOUT;
 
     @Option(
             names = "--no-color",
             scope = ScopeType.INHERIT,
-            description = "No colours and no live display; the environment variable NO_COLOR does the same.")
+            description = "Disable colours and the live progress display."
+                    + " The environment variable NO_COLOR has the same effect.")
     private boolean noColour;
 
     public RootCommand(Surroundings surroundings) {
@@ -181,7 +184,7 @@ public final class RootCommand {
         @Override
         public String[] getVersion() {
             String version = Optional.ofNullable(RootCommand.class.getPackage().getImplementationVersion())
-                    .orElse("of a build without an archive");
+                    .orElse("(development build)");
             return new String[] {"drover " + version};
         }
     }

@@ -30,7 +30,9 @@ public abstract class WriteCommand extends BaseCommand.Client {
     /** The per-agent timeout for calls that query hosts, which is slower than a coordinator's decision alone. */
     public static final Duration WITH_HOSTS = Duration.ofSeconds(25);
 
-    @Option(names = "--dry-run", description = "Show what would be done and what stands in the way; change nothing.")
+    @Option(
+            names = "--dry-run",
+            description = "Show what would be done and what would block it, without changing anything.")
     private boolean dryRun;
 
     /** A command that acts on a node. */
@@ -183,7 +185,7 @@ public abstract class WriteCommand extends BaseCommand.Client {
                     ExitCode.USAGE,
                     "'" + (spec().qualifiedName() + " " + argument).strip()
                             + "' needs confirmation; nothing was changed",
-                    "there is no terminal, and a mistake would turn VMs off",
+                    "this command can turn VMs off, and there is no terminal to ask for confirmation",
                     "see what it would do with --dry-run",
                     "add --yes if you are sure");
         }
@@ -193,7 +195,7 @@ public abstract class WriteCommand extends BaseCommand.Client {
     public final boolean confirmedDanger(String title, String word) {
         program().note(title);
         return !program().asks()
-                || agreed(answerTo("to do it, type " + word + ": ").equals(word));
+                || agreed(answerTo("to confirm, type " + word + ": ").equals(word));
     }
 
     /** Refuses a change if no reason was given. */
@@ -202,13 +204,13 @@ public abstract class WriteCommand extends BaseCommand.Client {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "'" + spec().qualifiedName() + "' needs a reason; nothing was changed",
-                    "whoever reads the events later has to know " + what,
+                    "the events must record " + what,
                     "add --reason TEXT");
         }
     }
 
     private static List<String> told(List<String> effects) {
-        return effects.isEmpty() ? List.of("nothing had to change") : effects;
+        return effects.isEmpty() ? List.of("no change was needed") : effects;
     }
 
     public final <T extends Message> ExitCode dryRun(String title, T answer) {

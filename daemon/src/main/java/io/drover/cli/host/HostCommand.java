@@ -38,7 +38,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "host",
         description = {
-            "Sets Hyper-V hosts up for live migration, checks them, and rehearses failovers.",
+            "Configures and verifies Hyper-V hosts, and runs test failovers.",
             "Every 'drover node' command also works here, such as 'drover host list'."
         },
         subcommands = {
@@ -86,25 +86,26 @@ public final class HostCommand {
             description = {
                 "Enables live migration on hosts and applies the configured settings: authentication,"
                         + " performance, limits, networks, and no automatic start of clustered VMs.",
-                "Safe to repeat: correct settings are not touched. Each setting is read again after it"
-                        + " was written.",
-                "Delegation is for a domain administrator: --delegation-script prints the PowerShell for it.",
-                "Exit code 1: a host could not be asked, refused, or has not kept what it accepted."
+                "Safe to run again: only settings that differ are changed, and each change is verified.",
+                "A domain administrator must configure Kerberos constrained delegation."
+                        + " --delegation-script prints the PowerShell commands for that.",
+                "Exit code 1: a host was unreachable, rejected a setting, or did not keep the new value."
             })
     static final class Setup extends OfSettings {
-        @Option(names = "--dry-run", description = "Show what would be changed; change nothing.")
+        @Option(names = "--dry-run", description = "Show what would be changed, without changing anything.")
         private boolean dryRun;
 
         @Option(
                 names = "--delegation-script",
-                description = "Print the PowerShell by which a domain administrator lets these hosts move VMs to each"
-                        + " other, and do nothing else.")
+                description = "Only print a PowerShell script that configures constrained delegation between these"
+                        + " hosts. A domain administrator must run the script.")
         private boolean isForScript;
 
         @Option(
                 names = "--file-server",
                 paramLabel = "NAME",
-                description = "With --delegation-script: the full name of an SMB server that holds VMs. Repeatable.")
+                description = "With --delegation-script: the fully qualified name of an SMB file server that"
+                        + " stores VMs. May be repeated.")
         private List<String> fileServers = new ArrayList<>();
 
         @Override
@@ -159,10 +160,11 @@ public final class HostCommand {
             name = "verify",
             description = {
                 "Checks what would block live migration, on each host and between each pair of hosts.",
-                "It changes nothing. A VM of each source is checked against each target, which tries delegation, names,"
-                        + " ports and storage.",
-                "Without hosts and --config, the cluster's agents check their own hosts, with their own account.",
-                "Exit code 3: something stands in the way."
+                "Nothing is changed. One VM of each source host is checked against each destination"
+                        + " host, which tests delegation, name resolution, ports and storage.",
+                "If you specify neither hosts nor --config, each agent checks its own host under its"
+                        + " service account.",
+                "Exit code 3: a problem would block live migration."
             })
     static final class Verify extends OfSettings {
         private static final Duration THROUGH_AGENTS = Duration.ofMinutes(12);
@@ -173,7 +175,7 @@ public final class HostCommand {
         @Option(
                 names = "--node",
                 paramLabel = "NODE",
-                description = "Through the agents: only this node, and the pairs that it is in.")
+                description = "Have the agents check only this node, and migrations to and from it.")
         private String node = "";
 
         @Override
@@ -193,7 +195,10 @@ public final class HostCommand {
         private HostVerification directly() {
             if (!node.isEmpty()) {
                 throw CommandException.of(
-                        ExitCode.USAGE, "--node takes neither hosts nor --config", "", "drover host verify --help");
+                        ExitCode.USAGE,
+                        "--node cannot be combined with host names or --config",
+                        "",
+                        "drover host verify --help");
             }
             HostRequest request = HostOptions.request(program(), access, wanted);
             return HostOptions.checked(() -> RootCommand.hostServices().verify(request));
@@ -217,7 +222,7 @@ public final class HostCommand {
                     throw CommandException.of(
                             ExitCode.USAGE,
                             "nothing was verified",
-                            "no such node is a Hyper-V host",
+                            "no matching node is a Hyper-V host",
                             "drover validate");
                 }
                 return found;
@@ -230,8 +235,9 @@ public final class HostCommand {
             name = "smoke-test",
             description = {
                 "Sends a host every query that an agent uses, and records the answers in anonymised form.",
-                "It only reads, unless --change-settings or --self-test is given. docs/hyperv.md has the whole test, with a script.",
-                "Exit code 1: an answer was not what an agent needs."
+                "The test is read-only unless you specify --change-settings or --self-test."
+                        + " docs/hyperv.md describes the complete test and its script.",
+                "Exit code 1: the host returned an answer that an agent cannot use."
             })
     static final class SmokeTest extends BaseCommand {
         @Mixin
@@ -241,19 +247,20 @@ public final class HostCommand {
                 names = "--output-folder",
                 required = true,
                 paramLabel = "FOLDER",
-                description = "Where records.jsonl is written; appended to if it is there.")
+                description = "The folder for records.jsonl. If that file exists, the new records are appended.")
         private @Nullable Path folder;
 
         @Option(
                 names = "--change-settings",
-                description = "Also change the migration limit, read it again, and put it back.")
+                description = "Also change the limit on simultaneous migrations, verify the change, and restore"
+                        + " the original value.")
         private boolean changesSettings;
 
         @Option(
                 names = "--self-test",
                 paramLabel = "PART",
-                description =
-                        "For Test-DroverHost.ps1 -SelfTest: runs its part CONFIGURE, HOST, AGENT, CLEANUP or REPORT. Refuses the --config of a real cluster.")
+                description = "Used by Test-DroverHost.ps1 -SelfTest to run one part of the self-test: CONFIGURE,"
+                        + " HOST, AGENT, CLEANUP or REPORT. The --config file of a real cluster is rejected.")
         private HostServices.@Nullable SelfTestPart part;
 
         @Override
@@ -266,7 +273,7 @@ public final class HostCommand {
             if (config.isEmpty() || !access.hosts().isEmpty() || changesSettings) {
                 throw CommandException.of(
                         ExitCode.USAGE,
-                        "--self-test needs --config, and takes neither hosts nor --change-settings",
+                        "--self-test needs --config, and cannot be combined with host names or --change-settings",
                         "",
                         "Test-DroverHost.ps1 -SelfTest");
             }
@@ -317,7 +324,7 @@ public final class HostCommand {
                     ExitCode.FAILED,
                     "the answers cannot be recorded",
                     String.valueOf(cause.getMessage()),
-                    "name a folder that can be written with --output-folder");
+                    "specify a writable folder with --output-folder");
         }
     }
 }

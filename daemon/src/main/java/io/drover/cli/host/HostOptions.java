@@ -33,16 +33,16 @@ final class HostOptions {
         @Parameters(
                 paramLabel = "HOST",
                 arity = "0..*",
-                description =
-                        "Full name of a host, with :PORT if its WinRM does not listen on 5986. Default: the host of"
-                                + " --config.")
+                description = "The fully qualified name of a host. Add :PORT if WinRM does not listen on port 5986."
+                        + " Default: the host in the --config file.")
         private List<String> hosts = List.of();
 
         @Option(
                 names = "--config",
                 paramLabel = "FILE",
-                description = "The configuration file of an agent: how hosts are reached, and which settings they"
-                        + " should have (hypervisor.liveMigration). Default: by Kerberos, as yourself.")
+                description = "An agent's configuration file, which defines how to connect to hosts and which"
+                        + " settings they should have (hypervisor.liveMigration)."
+                        + " Default: connect with Kerberos as the current user.")
         private @Nullable Path config;
 
         List<String> hosts() {
@@ -93,14 +93,15 @@ final class HostOptions {
         @Option(
                 names = "--network",
                 paramLabel = "SUBNET[=PRIORITY]",
-                description = "A network over which VMs arrive, as 10.20.0.0/24=1; the lowest priority goes first. May"
-                        + " be repeated; others are removed. Default: keep the host's networks.")
+                description = "A network for incoming live migrations, such as 10.20.0.0/24=1."
+                        + " The lowest priority number is preferred. May be repeated."
+                        + " Networks that you do not list are removed. Default: keep the host's networks.")
         private List<String> networks = List.of();
 
         @Option(
                 names = "--no-vms",
-                description =
-                        "Leave out the start actions of the cluster's VMs, and do not ask an agent which they are.")
+                description = "Skip the automatic start actions of clustered VMs."
+                        + " No agent is contacted for the list of VMs.")
         private boolean isWithoutVms;
 
         WantedHostSettings form() {
@@ -130,8 +131,8 @@ final class HostOptions {
             try (ClusterClient client = program.client()) {
                 client.status().getVmsList().stream().map(VmStatus::getName).forEach(request::addVms);
             } catch (CommandException e) {
-                program.note("the start actions of VMs are left out, since no agent says which are the cluster's: "
-                        + e.getMessage());
+                program.note("the automatic start actions of VMs are skipped, because no agent provided the list"
+                        + " of clustered VMs: " + e.getMessage());
             }
         }
         return request.build();

@@ -33,8 +33,11 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "rehearse",
         description = {
-            "Tries live migrations, pauses, takeovers and retirements between two Hyper-V nodes, with scratch VMs.",
-            "It runs in the agents, and touches nothing but what it makes. Ctrl-C ends it, and the agents clear it away.",
+            "Runs a test failover between two Hyper-V hosts."
+                    + " Uses temporary test VMs to check live migration, pausing, failover and the removal"
+                    + " of stale registrations.",
+            "The agents run the test, and change only the VMs and files that it creates."
+                    + " Ctrl-C cancels the test, and the agents clean up.",
             "Exit code 1: a step has failed."
         })
 final class HostRehearseCommand extends WriteCommand {
@@ -43,29 +46,31 @@ final class HostRehearseCommand extends WriteCommand {
     /** Far more than all other steps take. */
     private static final Duration STEPS = Duration.ofHours(2);
 
-    @Parameters(index = "0", paramLabel = "NODE", description = "The node on which the scratch VMs begin.")
+    @Parameters(index = "0", paramLabel = "NODE", description = "The host on which the test VMs are created.")
     private String first = "";
 
-    @Parameters(index = "1", paramLabel = "OTHER", description = "The node that takes them over.")
+    @Parameters(index = "1", paramLabel = "OTHER", description = "The host to which the test VMs fail over.")
     private String second = "";
 
     @Option(
             names = "--folder",
             paramLabel = "SHARE",
-            description = "A folder on the share to try. Default: where most VMs are, or else from hypervisor.folders.")
+            description = "A folder on the share to test. Default: the share that stores the most VMs, or else"
+                    + " a folder from hypervisor.folders.")
     private String folder = "";
 
     @Option(
             names = "--restart-service",
-            description =
-                    "Also play the death of the first node, by restarting its service vmms. It must have no VM in memory.")
+            description = "Also simulate a failure of the first host by restarting its Hyper-V Virtual Machine"
+                    + " Management service (vmms). That host must have no running or paused VMs.")
     private boolean restartsService;
 
     @Option(
             names = "--watch",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "With --restart-service: how long to watch that no checkpoint is merged. Default: 10m.")
+            description = "With --restart-service: how long to monitor the test disks for an unwanted"
+                    + " checkpoint merge. Default: 10m.")
     private @Nullable Duration watch;
 
     @Override
@@ -76,14 +81,15 @@ final class HostRehearseCommand extends WriteCommand {
         Printer printer = program().printer();
         if (isDryRun()) {
             printer.print(() -> ProtoJson.tree(plan), () -> effects("would be done: ", plan));
-            program().note("nothing was changed; run it without --dry-run to rehearse");
+            program().note("nothing was changed; run it without --dry-run to start the test failover");
             return ExitCode.DONE;
         }
         if (restartsService && !program().isAnsweredFor()) {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "--restart-service needs confirmation; nothing was changed",
-                    "there is no terminal, and nobody can manage the VMs of " + plan.getFirst() + " meanwhile",
+                    "the VMs of " + plan.getFirst()
+                            + " cannot be managed during the restarts, and there is no terminal to ask for confirmation",
                     "add --yes if you are sure");
         }
         effects("", plan).forEach(program()::note);
@@ -96,7 +102,7 @@ final class HostRehearseCommand extends WriteCommand {
                 () -> ProtoJson.tree(report),
                 () -> RehearsalView.results(
                         report.getResultsList(), program().surroundings().zone(), printer.colours()));
-        program().note(report.getPassed() ? "the rehearsal has passed" : "the rehearsal has failed");
+        program().note(report.getPassed() ? "the test failover passed" : "the test failover failed");
         return report.getPassed() ? ExitCode.DONE : ExitCode.FAILED;
     }
 
@@ -121,7 +127,7 @@ final class HostRehearseCommand extends WriteCommand {
         if (node.getWitness()) {
             throw CommandException.of(
                     ExitCode.USAGE,
-                    node.getName() + " cannot be rehearsed",
+                    node.getName() + " cannot take part in a test failover",
                     "it is a witness, and runs no VMs",
                     "drover node list");
         }
@@ -130,11 +136,13 @@ final class HostRehearseCommand extends WriteCommand {
 
     private List<String> effects(String prefix, RehearsalReport plan) {
         List<String> lines = new ArrayList<>(List.of(
-                prefix + "rehearse failovers between " + plan.getFirst() + " and " + plan.getSecond(),
-                "  small scratch VMs are made in a new folder in " + plan.getFolder() + ", and removed with it"));
+                prefix + "run a test failover between " + plan.getFirst() + " and " + plan.getSecond(),
+                "  small test VMs are created in a new folder in " + plan.getFolder()
+                        + "; the VMs and the new folder are removed afterwards"));
         if (restartsService) {
-            lines.add("  the service vmms of " + plan.getFirst()
-                    + " is restarted three times, and disks are watched for " + DurationText.format(watchTime()));
+            lines.add("  the vmms service on " + plan.getFirst()
+                    + " is restarted three times, and the test disks are monitored for "
+                    + DurationText.format(watchTime()));
         }
         return lines;
     }
@@ -169,8 +177,8 @@ final class HostRehearseCommand extends WriteCommand {
                         STEPS.plus(watchTime()))
                 .orElseThrow(() -> CommandException.of(
                         ExitCode.FAILED,
-                        "the rehearsal has been interrupted",
-                        "the agent that led it does not answer; the hosts' agents clear it away by themselves",
+                        "the test failover was interrupted",
+                        "the agent that ran the test is unresponsive; the agents remove the test VMs automatically",
                         "try again in a minute"));
     }
 }

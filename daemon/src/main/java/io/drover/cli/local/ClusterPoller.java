@@ -59,7 +59,7 @@ public final class ClusterPoller {
                         subject + " was not ready within " + limit.toSeconds() + " s",
                         left.get(),
                         "read the agents' logs",
-                        "give it more time with --start-timeout");
+                        "allow more time with --start-timeout");
             }
             pause();
         }

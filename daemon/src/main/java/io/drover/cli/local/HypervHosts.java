@@ -111,8 +111,10 @@ final class HypervHosts {
         }
         throw CommandException.of(
                 ExitCode.FAILED,
-                "the emulated Hyper-V hosts did not come up",
-                process.isAlive() ? "they said nothing for " + START_TIMEOUT.toSeconds() + " s" : "the program ended",
+                "the emulated Hyper-V hosts did not start",
+                process.isAlive()
+                        ? "the emulator was not ready after " + START_TIMEOUT.toSeconds() + " s"
+                        : "the emulator exited",
                 "read its log: " + directory.resolve(NAME + ".log"));
     }
 

@@ -96,9 +96,9 @@ public final class LocalCluster {
         } catch (IOException e) {
             throw CommandException.of(
                     ExitCode.FAILED,
-                    "the local cluster could not be brought up",
+                    "the local cluster could not be started",
                     e.getClass().getSimpleName() + ": " + e.getMessage(),
-                    "check the folder " + directory.path() + ", or name another with --directory");
+                    "check the folder " + directory.path() + ", or specify another with --directory");
         } finally {
             // During JVM shutdown the hook cleans up and can no longer be removed.
             if (removed(cleaner) && !done) {
@@ -113,23 +113,23 @@ public final class LocalCluster {
                     ExitCode.REFUSED,
                     "a local cluster is already running",
                     "its folder is " + directory.path(),
-                    "look at it: drover status",
-                    "stop it: drover local down");
+                    "show its status: drover status",
+                    "stop the cluster: drover local down");
         }
         try {
             if (directory.holdsOther()) {
                 throw CommandException.of(
                         ExitCode.USAGE,
-                        "folder '" + directory.path() + "' holds something that is not a local cluster",
-                        "nothing in it was touched",
-                        "name an empty or a new folder with --directory");
+                        "folder '" + directory.path() + "' contains files that do not belong to a local cluster",
+                        "the folder was not changed",
+                        "specify an empty or new folder with --directory");
             }
         } catch (IOException e) {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "folder '" + directory.path() + "' cannot be read",
                     String.valueOf(e.getMessage()),
-                    "name another with --directory");
+                    "specify another folder with --directory");
         }
     }
 
@@ -137,7 +137,7 @@ public final class LocalCluster {
         LocalPlan plan = wanted;
         if (directory.holdsCluster()) {
             directory.remove();
-            notes.accept("removed what an earlier local cluster had left in " + directory.path());
+            notes.accept("removed the remains of an earlier local cluster from " + directory.path());
         }
         directory.claim(plan);
         if (plan.hyperv()) {
@@ -174,7 +174,7 @@ public final class LocalCluster {
         for (LocalNode node : plan.nodes()) {
             LocalProcess process = start(plan, node);
             notes.accept(node.name() + (node.witness() ? ": started" : ": agent started") + ", process " + process.pid()
-                    + ", gRPC " + node.grpcAddress() + ", page " + plan.pageOf(node));
+                    + ", gRPC " + node.grpcAddress() + ", web UI " + plan.pageOf(node));
         }
     }
 
@@ -211,7 +211,7 @@ public final class LocalCluster {
         List<LocalProcess> processes;
         synchronized (this) {
             if (stopping) {
-                throw CommandException.of(ExitCode.FAILED, "the local cluster was not brought up: interrupted", "");
+                throw CommandException.of(ExitCode.FAILED, "the start of the local cluster was interrupted", "");
             }
             processes = List.copyOf(started);
         }
@@ -220,7 +220,7 @@ public final class LocalCluster {
                 Path log = plan.directory().resolve(process.node() + ".log");
                 throw CommandException.of(
                         ExitCode.FAILED,
-                        "the agent of " + process.node() + " ended by itself",
+                        "the agent of " + process.node() + " exited unexpectedly",
                         tail(log),
                         "read the whole log: " + log);
             }
@@ -248,9 +248,9 @@ public final class LocalCluster {
             stopping = true;
             processes = List.copyOf(started);
         }
-        notes.accept("ending what was started; the logs stay in " + directory.path());
+        notes.accept("stopping the processes that were started; the logs remain in " + directory.path());
         List<ProcessHandle> left = new Reaper(directory.path()).end(LocalProcess.alive(processes), List.of());
-        left.forEach(process -> notes.accept("process " + process.pid() + " would not end"));
+        left.forEach(process -> notes.accept("process " + process.pid() + " could not be stopped"));
     }
 
     private static boolean removed(Thread hook) {

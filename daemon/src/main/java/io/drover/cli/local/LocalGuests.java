@@ -71,7 +71,7 @@ final class LocalGuests {
 
     /** Describes the guests that are not running yet. */
     static Optional<String> notRunning(GetStatusResponse status) {
-        return notIn(VmState.VM_STATE_RUNNING, "does not run", status);
+        return notIn(VmState.VM_STATE_RUNNING, "is not running", status);
     }
 
     /** Describes the guests that are not off yet. */

@@ -67,7 +67,8 @@ final class LocalSettings {
             // A call that fails may have had its effect.
             mayBePatient = true;
             store.accept(patient);
-            notes.accept("this machine is busy; until the cluster is up, it has " + text(patient, ""));
+            notes.accept(
+                    "this machine is busy, so the cluster starts with these temporary settings: " + text(patient, ""));
         }
         isPatient = true;
     }
@@ -79,8 +80,8 @@ final class LocalSettings {
             defaults.replaceAll((name, value) -> "");
             store.accept(defaults);
             mayBePatient = false;
-            notes.accept("those settings have their defaults again; if nodes keep dropping out, start with "
-                    + text(patient, "--set "));
+            notes.accept("the temporary settings were reset to their defaults; if nodes keep becoming"
+                    + " unresponsive, start with " + text(patient, "--set "));
         }
     }
 

@@ -62,7 +62,7 @@ final class LocalStartup {
             }
             return missing;
         });
-        notes.accept("the cluster is quorate");
+        notes.accept("the cluster has quorum");
     }
 
     /** Adds guests to these nodes in turn, and waits until they run. */
@@ -71,7 +71,7 @@ final class LocalStartup {
             add(guests.get(i), nodes.get(i % nodes.size()));
         }
         until(LocalGuests::notRunning);
-        notes.accept("its guests run");
+        notes.accept("the VMs are running");
     }
 
     /** Leaves the cluster with the user's settings alone, and returns its status. */
@@ -151,7 +151,7 @@ final class LocalStartup {
         return status.getNodesList().stream()
                 .filter(node -> WITHOUT_LEASE.contains(node.getLease()) || node.getClosedForCount() > 0)
                 .filter(node -> !node.getWitness())
-                .map(node -> node.getName() + " can be given no VMs yet")
+                .map(node -> node.getName() + " cannot accept VMs yet")
                 .findFirst()
                 .or(() -> tooFewVoters(status.getQuorum(), nodes));
     }
@@ -161,6 +161,6 @@ final class LocalStartup {
         int mayFail = (Math.min(nodes, GREATEST_VOTERS) - 1) / 2;
         return mayFail == 0 || (quorum.getKnown() && quorum.getSpare() >= mayFail)
                 ? Optional.empty()
-                : Optional.of("not all voters vote yet: " + quorum.getText());
+                : Optional.of("not all voters are active yet: " + quorum.getText());
     }
 }

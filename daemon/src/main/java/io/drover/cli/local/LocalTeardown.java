@@ -65,14 +65,14 @@ public final class LocalTeardown {
         if (!left.isEmpty()) {
             throw CommandException.of(
                     ExitCode.FAILED,
-                    "processes of the local cluster would not end: "
+                    "these processes of the local cluster could not be stopped: "
                             + left.stream()
                                     .map(process -> Long.toString(process.pid()))
                                     .collect(Collectors.joining(", ")),
-                    "they were told to, and then killed",
-                    "end them by hand, then: drover local down");
+                    "they are still running after a stop request and a kill signal",
+                    "stop them manually, then run: drover local down");
         }
-        notes.accept("its processes have ended");
+        notes.accept("the cluster's processes have stopped");
         try {
             directory.unpoint();
             if (!keep) {
@@ -83,7 +83,7 @@ public final class LocalTeardown {
                     ExitCode.FAILED,
                     "folder '" + directory.path() + "' could not be removed",
                     e.getClass().getSimpleName() + ": " + e.getMessage(),
-                    "remove it by hand");
+                    "remove the folder manually");
         }
     }
 
@@ -92,9 +92,10 @@ public final class LocalTeardown {
         try (ClusterClient client = new ClusterClient(directory.agents(), EXIT_TIMEOUT, notes)) {
             LocalGuests.turnOff(client, surroundings.account());
             new ClusterPoller("the local cluster", client::status, GUESTS_OFF, () -> {}).until(LocalGuests::notOff);
-            notes.accept("its guests are off");
+            notes.accept("the VMs are off");
         } catch (CommandException e) {
-            notes.accept("its guests could not be turned off cleanly and are killed: " + e.getMessage());
+            notes.accept(
+                    "the VMs could not be turned off cleanly, so their processes will be killed: " + e.getMessage());
         }
     }
 }

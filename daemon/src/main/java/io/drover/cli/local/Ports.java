@@ -79,7 +79,7 @@ final class Ports {
                             ExitCode.USAGE,
                             "port " + port + " of " + node.name() + " is in use; nothing was started",
                             e.getMessage() == null ? "" : e.getMessage(),
-                            "choose others with --base-port N, or any free ones with --base-port 0",
+                            "choose other ports with --base-port N, or any free ports with --base-port 0",
                             "if an earlier local cluster still runs: drover local down"));
                 }
             }

@@ -33,7 +33,9 @@ import picocli.CommandLine.Option;
 /** {@code drover maintenance}. The cluster keeps the progress; it leads the run itself, or this process does. */
 @Command(
         name = "maintenance",
-        description = "Works on one host after the other: drains it, runs a command, waits for it and takes it back.",
+        description = "Starts and manages rolling updates of the hosts."
+                + " A rolling update drains, updates, reboots and resumes one host at a time."
+                + " To put a single host into maintenance mode, use 'drover node drain'.",
         subcommands = {
             MaintenanceStartCommand.class,
             MaintenanceCommand.Begin.class,
@@ -55,7 +57,7 @@ public final class MaintenanceCommand {
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "nothing was changed",
-                        "no maintenance run is under way",
+                        "no rolling update is in progress",
                         "drover maintenance status");
             }
             return run;
@@ -87,9 +89,11 @@ public final class MaintenanceCommand {
     @Command(
             name = "run",
             description = {
-                "Begins a run with your own command, and leads it from this terminal until it ends or is paused.",
-                "A host whose command fails stays drained. Exit code 1: a host failed, or the run has not ended.",
-                "--dry-run tries each host's drain. Exit code 3: a VM would stay."
+                "Runs a rolling update from this terminal, with your own update command."
+                        + " Keep the terminal open until the rolling update ends or is paused.",
+                "If the update command fails for a host, that host stays in maintenance mode."
+                        + " Exit code 1: a host's update failed, or the rolling update is unfinished.",
+                "--dry-run checks whether each host can be drained, and exits with code 3 if a VM" + " cannot be moved."
             })
     static final class Begin extends Change {
 
@@ -100,7 +104,7 @@ public final class MaintenanceCommand {
                 names = "--nodes",
                 split = ",",
                 paramLabel = "NODE",
-                description = "The hosts, in this order. Default: all that are up.")
+                description = "The hosts to update, in this order. Default: all hosts that are up.")
         private List<String> nodes = List.of();
 
         @Override
@@ -110,10 +114,10 @@ public final class MaintenanceCommand {
             if (last.getPendingCount() > 0) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
-                        "no maintenance run was begun",
-                        "the last one has " + Quantities.count(last.getPendingCount(), "host") + " left",
-                        "go on with it: drover maintenance resume --command C",
-                        "or end it: drover maintenance cancel");
+                        "the rolling update was not started",
+                        "the previous rolling update has " + Quantities.count(last.getPendingCount(), "host") + " left",
+                        "resume it: drover maintenance resume --command C",
+                        "or cancel it: drover maintenance cancel");
             }
             List<String> hosts = hosts(client.status());
             Maintenance first = MaintenanceCodec.fromProto(last)
@@ -123,7 +127,7 @@ public final class MaintenanceCommand {
             obstacles.forEach(program()::note);
             ExitCode code = store(
                             client,
-                            "work on " + String.join(", ", hosts) + ", one after the other",
+                            "update " + String.join(", ", hosts) + ", one host at a time",
                             MaintenanceCodec.toProto(first))
                     .orElseGet(() -> run.proceed(first));
             return obstacles.isEmpty() ? code : ExitCode.REFUSED;
@@ -136,8 +140,8 @@ public final class MaintenanceCommand {
             if (up.size() < 2) {
                 throw CommandException.of(
                         ExitCode.REFUSED,
-                        "no maintenance run was begun",
-                        "fewer than two hosts are up, so VMs have nowhere to go",
+                        "the rolling update was not started",
+                        "fewer than two hosts are up, so no host can be drained",
                         "drover status");
             }
             return nodes.isEmpty()
@@ -146,7 +150,7 @@ public final class MaintenanceCommand {
                             .map(node -> NameMatch.ofNode(node, up)
                                     .orElseThrow(() -> CommandException.of(
                                             ExitCode.USAGE,
-                                            "no maintenance run was begun",
+                                            "the rolling update was not started",
                                             "there is no host '" + node + "' that is up" + NearMiss.hint(node, up),
                                             "drover node list")))
                             .distinct()
@@ -157,14 +161,18 @@ public final class MaintenanceCommand {
     /** {@code drover maintenance resume}. */
     @Command(
             name = "resume",
-            description =
-                    "Goes on with a run, from any machine. Without --command, the cluster leads it. A command that was interrupted runs again.")
+            description = "Resumes a paused or stopped rolling update, from any machine."
+                    + " With --command, this terminal orchestrates the update; otherwise the cluster does."
+                    + " An update command that was interrupted runs again.")
     static final class Resume extends Change {
 
         @Mixin
         private MaintenanceOptions work = new MaintenanceOptions();
 
-        @Option(names = "--force", description = "Take the run over from a process that may still live.")
+        @Option(
+                names = "--force",
+                description =
+                        "Resume even if the process that was orchestrating the rolling update may still be running.")
         private boolean force;
 
         @Override
@@ -177,14 +185,14 @@ public final class MaintenanceCommand {
                 throw CommandException.of(
                         ExitCode.REFUSED,
                         "nothing was changed",
-                        "the run belongs to " + last.getRunner(),
+                        "the rolling update is orchestrated by " + last.getRunner(),
                         "if that process has ended, add --force");
             }
             MaintenanceRunner run = new MaintenanceRunner(this, client, work);
             Maintenance rest = MaintenanceCodec.fromProto(last).ledBy(run.name());
             return store(
                             client,
-                            "go on with " + String.join(", ", last.getPendingList()),
+                            "resume the rolling update of " + String.join(", ", last.getPendingList()),
                             MaintenanceCodec.toProto(rest))
                     .orElseGet(() -> run.proceed(rest));
         }
@@ -199,7 +207,7 @@ public final class MaintenanceCommand {
                     ResumeMaintenanceRequest.newBuilder().setForce(force);
             return carryOutChange(
                     client,
-                    "have the cluster go on with the run",
+                    "resume the rolling update, orchestrated by the cluster",
                     (stub, context) ->
                             stub.resumeMaintenance(request.setContext(context).build()),
                     ResumeMaintenanceResponse::getEffectsList);
@@ -207,7 +215,7 @@ public final class MaintenanceCommand {
     }
 
     /** {@code drover maintenance pause}. */
-    @Command(name = "pause", description = "Makes the run stop once its current host is back.")
+    @Command(name = "pause", description = "Pauses the rolling update after the current host has returned to service.")
     static final class Pause extends Change {
 
         @Override
@@ -219,7 +227,8 @@ public final class MaintenanceCommand {
     /** {@code drover maintenance cancel}. */
     @Command(
             name = "cancel",
-            description = "Ends the run. Its host returns to service, unless a command has begun there.")
+            description = "Cancels the rolling update. The current host returns to service, unless its update"
+                    + " command has already started.")
     static final class Cancel extends Change {
 
         @Override
@@ -229,7 +238,9 @@ public final class MaintenanceCommand {
     }
 
     /** {@code drover maintenance status}. */
-    @Command(name = "status", description = "Shows the current or last run, and when each host was last updated.")
+    @Command(
+            name = "status",
+            description = "Shows the current or last rolling update, and when each host was last updated.")
     static final class Status extends BaseCommand.Client {
 
         @Override

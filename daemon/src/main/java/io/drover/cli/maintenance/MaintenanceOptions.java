@@ -17,19 +17,21 @@ final class MaintenanceOptions {
     @Option(
             names = "--command",
             paramLabel = "COMMAND",
-            description = "Runs here in a shell, with the host's name in DROVER_NODE. Exit code 0 means success.")
+            description = "The command that updates a host. It runs in a shell on this machine, with the"
+                    + " host's name in DROVER_NODE. Exit code 0 means success.")
     private String line = "";
 
     @Option(
             names = "--reboots",
-            description = "The command restarts the host or its agent: wait until that has happened.")
+            description = "Wait for the host or its agent to restart."
+                    + " Use this option if the update command itself causes the restart.")
     private boolean reboots;
 
     @Option(
             names = "--reboot-command",
             paramLabel = "COMMAND",
-            description =
-                    "Runs if --command exits with 3010 or 194, which says that the host needs a reboot. The run then waits until that has happened.")
+            description = "The command that reboots a host. It runs if --command exits with 3010 or 194"
+                    + " (reboot required). The rolling update then waits for the reboot.")
     private String rebootLine = "";
 
     @Mixin
@@ -38,14 +40,15 @@ final class MaintenanceOptions {
     @Option(
             names = "--max-failures",
             paramLabel = "N",
-            description = "Go on until more hosts than this have failed. Default: 0.")
+            description = "Stop the rolling update when the update has failed on more than this number of hosts."
+                    + " Default: 0.")
     private int maxFailures;
 
     @Option(
             names = "--limit",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "The longest time for the command, for a drain and for each wait. Default: 1h.")
+            description = "The time limit for each step: the drain, the update command and each wait. Default: 1h.")
     private Duration limit = Duration.ofHours(1);
 
     boolean hasCommand() {
@@ -57,7 +60,7 @@ final class MaintenanceOptions {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "nothing was changed",
-                    "--reboots and --reboot-command exclude each other",
+                    "--reboots cannot be combined with --reboot-command",
                     "drover maintenance run --help");
         }
         if (line.isBlank() || maxFailures < 0) {

@@ -147,25 +147,29 @@ final class MaintenanceRunner {
     private ExitCode report(MaintenanceStep.End end, Maintenance record) {
         switch (end.ending()) {
             case CALL_FAILED ->
-                throw lastFailure.orElseGet(
-                        () -> CommandException.of(ExitCode.FAILED, "this process stops", end.why(), "drover status"));
+                throw lastFailure.orElseGet(() -> CommandException.of(
+                        ExitCode.FAILED,
+                        "this process has stopped orchestrating the rolling update",
+                        end.why(),
+                        "drover status"));
             case TAKEN_AWAY ->
                 throw CommandException.of(
                         ExitCode.FAILED,
-                        "this process stops",
-                        "the run was cancelled or taken over",
+                        "this process has stopped orchestrating the rolling update",
+                        "the rolling update was cancelled, or another process now orchestrates it",
                         "drover maintenance status");
             case HOST_IS_NEEDED ->
                 throw CommandException.of(
                         ExitCode.REFUSED,
-                        "the run stops before " + record.current(),
+                        "the rolling update stopped before updating " + record.current(),
                         end.why(),
                         "drover status",
                         "then: drover maintenance resume --command C");
             case FINISHED, PAUSED, TOO_LATE -> MaintenanceCommand.Status.show(program, client);
             case TOO_MANY_FAILURES -> {
                 MaintenanceCommand.Status.show(program, client);
-                program.note("stopped, because more than --max-failures " + terms.maxFailures() + " have failed");
+                program.note("the rolling update stopped, because more hosts failed to update than --max-failures "
+                        + terms.maxFailures() + " allows");
             }
         }
         return record.pending().isEmpty() && record.failed().isEmpty() ? ExitCode.DONE : ExitCode.FAILED;
@@ -179,8 +183,8 @@ final class MaintenanceRunner {
                 calls.store(MaintenanceCodec.toProto(stored.releasedBy(name)), false);
             }
         } catch (CommandException e) {
-            program.note(
-                    "the run still belongs to this process; go on with: drover maintenance resume --force --command C");
+            program.note("the rolling update is still assigned to this process; to continue: drover"
+                    + " maintenance resume --force --command C");
         }
     }
 }

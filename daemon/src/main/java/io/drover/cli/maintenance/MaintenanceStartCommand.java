@@ -31,9 +31,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "start",
         description = {
-            "Has the cluster update one host after the other. This terminal may then be closed.",
-            "Each agent runs the commands that its configuration names. What is left out here is taken from the settings maintenance.*.",
-            "--dry-run tries each host's drain. Exit code 3: a VM would stay."
+            "Starts or schedules a rolling update that the cluster orchestrates."
+                    + " You can close this terminal afterwards.",
+            "Each agent runs the update and reboot commands from its configuration file."
+                    + " Options that you omit default to the maintenance.* settings.",
+            "--dry-run checks whether each host can be drained, and exits with code 3 if a VM" + " cannot be moved."
         })
 final class MaintenanceStartCommand extends WriteCommand {
     @Option(
@@ -45,40 +47,43 @@ final class MaintenanceStartCommand extends WriteCommand {
     @Option(
             names = "--until",
             paramLabel = "TIME",
-            description = "Begin no host after this, such as 06:00, or 4h after --at.")
+            description = "Do not start updating another host after this time: a time such as 06:00, or a"
+                    + " duration such as 4h, counted from --at.")
     private String until = "";
 
     @Option(
             names = "--nodes",
             split = ",",
             paramLabel = "NODE",
-            description = "The hosts, in this order. Default: all that are up.")
+            description = "The hosts to update, in this order. Default: all hosts that are up.")
     private List<String> nodes = List.of();
 
     @Option(
             names = "--leave-others",
-            description = "Reboot a host under VMs that are only watched, or are not in the cluster.")
+            description = "Update and reboot a host even if monitor-only or unclustered VMs are still running on it.")
     private boolean leaveOthers;
 
     @Option(
             names = "--immovable",
             paramLabel = "CHOICE",
             converter = Choices.IfImmovable.class,
-            description =
-                    "For VMs that cannot leave. fail: the host fails; run: they run on; save or shut-down: for the reboot.")
+            description = "What to do with VMs that cannot be migrated."
+                    + " fail: the host's update fails; run: leave them running; save or shut-down: save"
+                    + " them or shut them down until the host returns to service.")
     private @Nullable Immovable immovable;
 
     @Option(
             names = "--max-failures",
             paramLabel = "N",
-            description = "Go on until more hosts than this have failed. Default: 0.")
+            description = "Stop the rolling update when the update has failed on more than this number of hosts."
+                    + " Default: 0.")
     private int maxFailures;
 
     @Option(
             names = "--limit",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "The longest time for an update, for a drain and for each wait.")
+            description = "The time limit for each step: the drain, the update and each wait.")
     private @Nullable Duration limit;
 
     @Override
@@ -89,9 +94,9 @@ final class MaintenanceStartCommand extends WriteCommand {
         List<String> obstacles = write(client, call, true).getNotesList();
         obstacles.forEach(program()::warn);
         ExitCode code =
-                carryOutChange(client, "start a maintenance run", call, StartMaintenanceResponse::getEffectsList);
+                carryOutChange(client, "start a rolling update", call, StartMaintenanceResponse::getEffectsList);
         if (code == ExitCode.DONE && !isDryRun()) {
-            program().note("follow it: drover maintenance status");
+            program().note("to follow the progress: drover maintenance status");
         }
         return isDryRun() && !obstacles.isEmpty() ? ExitCode.REFUSED : code;
     }

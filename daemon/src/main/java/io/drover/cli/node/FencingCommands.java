@@ -27,8 +27,9 @@ final class FencingCommands {
     @Command(
             name = "fence",
             description = {
-                "Makes certain that a node runs no VMs, however healthy it looks, and fails its VMs over.",
-                "Its VMs are turned off without a shutdown. Without a terminal it needs --yes."
+                "Fences a node, even if it is healthy, and fails its VMs over to other hosts.",
+                "The node's VMs are turned off without a guest shutdown."
+                        + " Requires --yes when run without a terminal."
             })
     static final class Fence extends WriteCommand.OfNode {
         @Override
@@ -36,14 +37,13 @@ final class FencingCommands {
             GetStatusResponse status = client.status();
             NodeStatus node = Lookup.nodeToFence(status, name);
             String vms = node.getVmsCount() == 0
-                    ? "\n  - it has no VMs"
-                    : "\n  - these are turned off there without a shutdown: " + String.join(", ", node.getVmsList())
-                            + "\n  - once it is sure to run no VMs, they start on other nodes"
-                            + unlessDisarmed(status);
+                    ? "\n  - the node has no VMs"
+                    : "\n  - these VMs are turned off without a guest shutdown: " + String.join(", ", node.getVmsList())
+                            + "\n  - when the node is fenced, the VMs start on other hosts" + unlessDisarmed(status);
             return carryOutDanger(
                     client,
                     "fence node " + asItIs(node)
-                            + "\n  - the voters end its lease; its fencing device, if it has one, switches it off"
+                            + "\n  - the voters revoke the node's lease, and its fencing device, if any, powers it off"
                             + vms,
                     name,
                     (stub, context) -> stub.fenceNode(FenceNodeRequest.newBuilder()
@@ -58,33 +58,36 @@ final class FencingCommands {
     @Command(
             name = "confirm-dead",
             description = {
-                "Tells the cluster that a node is off, where it cannot prove that itself: its VMs fail over at once.",
-                "Your word is the proof. If the node is alive after all, its VMs run twice and their disks are ruined.",
-                "Needs --reason: how you made sure. Without a terminal it needs --yes."
+                "Confirms that a node is powered off, so that its VMs fail over immediately."
+                        + " Use it when the cluster cannot fence the node.",
+                "Drover relies on your confirmation. If the node is still running, its VMs will run"
+                        + " on two hosts at once (split brain) and corrupt their disks.",
+                "Requires --reason, stating how you verified that the node is off."
+                        + " Requires --yes when run without a terminal."
             })
     static final class ConfirmDead extends WriteCommand.OfNode {
         @Option(
                 names = "--force",
-                description = "Confirm even if the coordinator cannot check the node for signs of life.")
+                description = "Confirm even if the coordinator cannot check whether the node still responds.")
         private boolean force;
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            requireReason("how you made sure that node " + name + " is off");
+            requireReason("how you verified that node " + name + " is off");
             GetStatusResponse status = client.status();
             NodeStatus node = Lookup.nodeToFence(status, name);
             String vms = node.getVmsCount() == 0
-                    ? "\n  - it has no VMs"
-                    : "\n  - these start on other nodes at once" + unlessDisarmed(status) + ": "
+                    ? "\n  - the node has no VMs"
+                    : "\n  - these VMs start on other hosts immediately" + unlessDisarmed(status) + ": "
                             + String.join(", ", node.getVmsList())
-                            + "\n  - those that are not protected wait for: drover vm start"
-                            + "\n  - if it still runs one of them, that VM runs twice and its disk is ruined";
+                            + "\n  - VMs that are not highly available stay off until you run: drover vm start"
+                            + "\n  - a VM that is still running on the node will run twice (split brain) and"
+                            + " corrupt its disks";
             return carryOutDanger(
                     client,
-                    "confirm that this node is dead: " + asItIs(node)
-                            + "\n  - your word is the proof: neither the voters nor a fencing device are asked, and it"
-                            + " is kept in the events with your name"
-                            + vms,
+                    "confirm that this node is powered off: " + asItIs(node)
+                            + "\n  - Drover relies on your confirmation instead of the voters or a fencing device,"
+                            + " and records it in the events with your name" + vms,
                     name,
                     (stub, context) -> stub.confirmNodeDead(ConfirmNodeDeadRequest.newBuilder()
                             .setContext(context)
@@ -98,13 +101,13 @@ final class FencingCommands {
     /** {@code drover node clear-quarantine}. */
     @Command(
             name = "clear-quarantine",
-            description = "Ends the quarantine of a node that came and went too often: it may own VMs again.")
+            description = "Ends the quarantine of a node that failed repeatedly, so that it can run VMs again.")
     static final class ClearQuarantine extends WriteCommand.OfNode {
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "end the quarantine of node " + name + ": it may own VMs again, and its departures are forgotten",
+                    "end the quarantine of node " + name + ": it can run VMs again, and its failure count is reset",
                     (stub, context) -> stub.clearQuarantine(ClearQuarantineRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)
@@ -117,18 +120,18 @@ final class FencingCommands {
     @Command(
             name = "remove",
             description = {
-                "Forgets a node that is down, owns nothing and does not vote.",
-                "It rejoins if its agent is started again."
+                "Evicts a node from the cluster. The node must be down, own no VMs and not be a voter.",
+                "The node rejoins if its agent is started again."
             })
     static final class Remove extends WriteCommand.OfNode {
-        @Option(names = "--force", description = "Remove it although it may still run VMs that are not clustered.")
+        @Option(names = "--force", description = "Evict the node even if unclustered VMs may still be running on it.")
         private boolean force;
 
         @Override
         protected ExitCode run(ClusterClient client) {
             return carryOutChange(
                     client,
-                    "remove node " + name + " from the cluster; it rejoins if its agent is started again",
+                    "evict node " + name + " from the cluster; it rejoins if its agent is started again",
                     (stub, context) -> stub.removeNode(RemoveNodeRequest.newBuilder()
                             .setContext(context)
                             .setNode(name)
@@ -140,11 +143,15 @@ final class FencingCommands {
 
     private static String asItIs(NodeStatus node) {
         return node.getName() + " (" + StateLabels.of(node.getState())
-                + (node.hasHeardAgo() ? ", heard " + Quantities.age(node.getHeardAgo()) + " ago" : ", never heard")
+                + (node.hasHeardAgo()
+                        ? ", last heartbeat " + Quantities.age(node.getHeardAgo()) + " ago"
+                        : ", no heartbeat received")
                 + ")";
     }
 
     private static String unlessDisarmed(GetStatusResponse status) {
-        return status.getSettings().getFailover().getDisarmed() ? ", after 'drover arm': the cluster is disarmed" : "";
+        return status.getSettings().getFailover().getDisarmed()
+                ? " (only after 'drover arm', because automatic failover is suspended)"
+                : "";
     }
 }

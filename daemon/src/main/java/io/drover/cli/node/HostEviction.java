@@ -45,8 +45,8 @@ final class HostEviction {
                 .filter(found -> Files.isWritable(data))
                 .orElseThrow(() -> CommandException.of(
                         ExitCode.USAGE,
-                        "this host does not leave",
-                        data + " holds no node, or this account cannot write there",
+                        "this host was not evicted",
+                        data + " contains no node data, or this account cannot write there",
                         "run this on the node's host, as an administrator"));
         if (file.content().hasFixedServer()) {
             throw refused(
@@ -75,7 +75,7 @@ final class HostEviction {
                             removal::effects,
                             () -> isDryRun && !isOver
                                     ? List.of()
-                                    : List.of(name + " has left; uninstall Drover here, or disable its services"));
+                                    : List.of(name + " was evicted; uninstall Drover here, or disable its services"));
             return ExitCode.DONE;
         }
     }
@@ -85,7 +85,7 @@ final class HostEviction {
             try {
                 return Files.readAllLines(marks.leaving());
             } catch (IOException e) {
-                throw refused(e.toString(), "repeat this under the account that began it");
+                throw refused(e.toString(), "run this command again under the account that started the eviction");
             }
         }
         try (ClusterClient client = program.client(own)) {
@@ -106,15 +106,15 @@ final class HostEviction {
         removal.node().ifPresent(node -> {
             removal.planDrain(node);
             removal.planVote(node);
-            removal.plan("hand over its ZooKeeper server, if any, and end its agent", () -> {
+            removal.plan("hand over the node's ZooKeeper server, if any, and stop its agent", () -> {
                 PrivateFiles.write(marks.leaving(), String.join("\n", others));
-                removal.awaitDown("its agent still runs; ZooKeeper may have no majority without it");
+                removal.awaitDown("the node's agent is still running; ZooKeeper may have no quorum without this node");
                 PrivateFiles.write(marks.left(), "");
             });
             removal.planRemoval(node);
         });
         file.content().tls().ifPresent(tls -> planKeys(removal, tls));
-        removal.plan("note on this host that it has left", () -> {
+        removal.plan("record the eviction on this host", () -> {
             PrivateFiles.write(marks.left(), "");
             Files.deleteIfExists(marks.leaving());
         });
@@ -123,7 +123,9 @@ final class HostEviction {
     /** The node's own certificate comes last, because no call succeeds after that. */
     private void planKeys(NodeRemoval removal, TlsFolder tls) {
         if (Files.exists(tls.authority())) {
-            removal.plan("delete this host's copy of the cluster's authority", () -> Files.delete(tls.authority()));
+            removal.plan(
+                    "delete this host's copy of the cluster's certificate authority",
+                    () -> Files.delete(tls.authority()));
         }
         removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
         if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {
@@ -137,6 +139,6 @@ final class HostEviction {
     }
 
     private CommandException refused(String why, String remedy) {
-        return CommandException.of(ExitCode.REFUSED, "node " + name + " stays", why, remedy);
+        return CommandException.of(ExitCode.REFUSED, "node " + name + " was not evicted", why, remedy);
     }
 }

@@ -21,8 +21,8 @@ final class Inheritance {
         }
         for (Rack rack : racks) {
             if (rack.getNodesList().contains(old)) {
-                sentences.add("rack " + rack.getName() + " still names " + old + "; give " + successor
-                        + " its place with: drover rack set");
+                sentences.add("rack " + rack.getName() + " still refers to " + old + "; replace it with " + successor
+                        + " by running: drover rack set");
             }
         }
         for (VmStatus vm : vms) {
@@ -39,7 +39,7 @@ final class Inheritance {
                     .map(node -> node.equals(old) ? successor : node)
                     .distinct()
                     .toList();
-            sentences.add("VM " + vm.getName() + " still names " + old + "; once " + successor
+            sentences.add("VM " + vm.getName() + " still refers to " + old + "; once " + successor
                     + " has joined: drover vm set " + new VmId(vm.getName()).argument() + " " + setting + "="
                     + String.join(",", renamed));
         }

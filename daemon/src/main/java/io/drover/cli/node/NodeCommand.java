@@ -33,7 +33,7 @@ import picocli.CommandLine.Parameters;
 /** {@code drover node}. */
 @Command(
         name = "node",
-        description = "Lists, adds, drains, resumes, fences and removes nodes.",
+        description = "Lists, adds, drains, resumes, fences and evicts nodes.",
         subcommands = {
             NodeCommand.ListNodes.class,
             NodeCommand.Show.class,
@@ -66,7 +66,7 @@ public final class NodeCommand {
     }
 
     /** {@code drover node show}. */
-    @Command(name = "show", description = "Shows one node with its lease, vote, fencing and health probes.")
+    @Command(name = "show", description = "Shows one node with its lease, vote, fencing state and health checks.")
     static final class Show extends BaseCommand.Client {
         @Parameters(paramLabel = "NODE", description = "Name of the node.")
         private String name = "";
@@ -91,9 +91,9 @@ public final class NodeCommand {
     @Command(
             name = "drain",
             description = {
-                "Pauses a node and moves its VMs elsewhere by live migration.",
-                "Exit code with --wait: 0 the node is empty; 1 something is left; 5 the deadline passed and something is"
-                        + " left. With --dry-run: 3 if a VM has nowhere to go."
+                "Puts a host into maintenance mode (Paused), and live migrates its VMs to other hosts.",
+                "Exit codes with --wait: 0 if the host is drained; 1 if VMs remain; 5 if VMs remain"
+                        + " at the deadline. With --dry-run: 3 if a VM cannot be moved."
             })
     static final class Drain extends WriteCommand.OfNode {
         @Option(names = "--wait", description = "Show progress until the drain has ended.")
@@ -102,17 +102,19 @@ public final class NodeCommand {
         @Option(
                 names = "--to",
                 paramLabel = "NODE",
-                description = "Send every VM there. Default: wherever it fits best.")
+                description = "The destination host for all VMs. Default: the best host for each VM.")
         private String target = "";
 
         @Option(
                 names = "--deadline",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description = "Give up on the remaining VMs after this time, such as 10m. Default: no limit.")
+                description = "Stop trying to move the remaining VMs after this time, such as 10m. Default: no limit.")
         private @Nullable Duration deadline;
 
-        @Option(names = "--force", description = "Restart VMs elsewhere if they cannot migrate live.")
+        @Option(
+                names = "--force",
+                description = "If a VM cannot be live migrated, shut it down and start it on another host.")
         private boolean force;
 
         @Mixin
@@ -141,16 +143,16 @@ public final class NodeCommand {
     @Command(
             name = "resume",
             description = {
-                "Takes a node back into service.",
-                "--failback immediate also works later, to bring back the VMs that stayed away."
+                "Ends a host's maintenance mode, so that it can run VMs again.",
+                "To move drained VMs back later, run this command again with --failback immediate."
             })
     static final class Resume extends WriteCommand.OfNode {
         @Option(
                 names = "--failback",
                 paramLabel = "MODE",
                 converter = Choices.Failback.class,
-                description = "immediate: the VMs that the drain took away return at once; policy: those that prefer"
-                        + " this node; none: nothing returns. Default: policy.")
+                description = "Which VMs move back. immediate: the VMs that were drained from this host; policy:"
+                        + " the VMs that prefer this host; none: no VMs. Default: policy.")
         private FailbackMode failback = FailbackMode.FAILBACK_MODE_POLICY;
 
         @Option(names = "--wait", description = "Show progress until the VMs have returned.")
@@ -173,7 +175,8 @@ public final class NodeCommand {
     /** {@code drover node evacuate}. */
     @Command(
             name = "evacuate",
-            description = "Moves a node's VMs elsewhere, as far as the others can hold them, without pausing it.")
+            description = "Migrates a host's VMs to other hosts, as far as their capacity allows."
+                    + " The host does not enter maintenance mode.")
     static final class Evacuate extends WriteCommand.OfNode {
         @Option(names = "--wait", description = "Show progress until the evacuation has ended.")
         private boolean wait;
@@ -195,7 +198,7 @@ public final class NodeCommand {
     /** {@code drover node clear-faults}. */
     @Command(
             name = "clear-faults",
-            description = "Clears a node's hardware faults after their repair: it may own VMs again.")
+            description = "Clears a host's hardware faults after a repair, so that it can run VMs again.")
     static final class ClearFaults extends WriteCommand.OfNode {
         @Override
         protected ExitCode run(ClusterClient client) {

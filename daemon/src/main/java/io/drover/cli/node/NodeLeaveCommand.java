@@ -24,9 +24,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "leave",
         description = {
-            "Tells this host's agent that the host shuts down, and waits until its VMs have left; for the scripts that run"
-                    + " before a shutdown.",
-            "Exit code: 0 nothing is left here; 5 the limit passed and something is left; 6 the agent does not answer."
+            "Prepares this host for a shutdown, or evicts it with --for-good."
+                    + " Shutdown scripts use this command to notify the local agent and wait until the"
+                    + " host is drained.",
+            "Exit code 0: the host is drained; 5: VMs remain at the time limit; 6: the agent" + " is unreachable."
         })
 final class NodeLeaveCommand extends BaseCommand {
     private static final Duration ASK_EVERY = Duration.ofMillis(500);
@@ -45,20 +46,20 @@ final class NodeLeaveCommand extends BaseCommand {
             names = "--limit",
             paramLabel = "DURATION",
             converter = Durations.class,
-            description = "Wait no longer than this. Default: 10m.")
+            description = "The maximum time to wait. Default: 10m.")
     private Duration limit = Duration.ofMinutes(10);
 
-    @Option(names = "--stay", description = "The shutdown was called off: the node is in service again.")
+    @Option(names = "--stay", description = "Return the node to service after a cancelled shutdown.")
     private boolean stay;
 
     @Option(
             names = "--for-good",
-            description =
-                    "Leave the cluster: drain, give up the vote and the ZooKeeper server, end the agent, remove the node and"
-                            + " revoke its certificates. It may be repeated after an interruption.")
+            description = "Evict this node: drain it, hand over its vote and its ZooKeeper server, stop its"
+                    + " agent, remove it from the cluster and revoke its certificates."
+                    + " Safe to run again after an interruption.")
     private boolean forGood;
 
-    @Option(names = "--dry-run", description = "With --for-good: show what would be done; change nothing.")
+    @Option(names = "--dry-run", description = "With --for-good: show what would be done, without changing anything.")
     private boolean dryRun;
 
     @Override
@@ -97,7 +98,7 @@ final class NodeLeaveCommand extends BaseCommand {
                 tellChange(last, answer.get());
                 last = answer.get();
                 if (last.getVmsCount() == 0 && last.getNoted()) {
-                    program().note(last.getNode() + ": nothing is left here");
+                    program().note(last.getNode() + ": the host is drained");
                     return ExitCode.DONE;
                 }
             }
@@ -128,12 +129,12 @@ final class NodeLeaveCommand extends BaseCommand {
 
     private CommandException tooLate(LeaveResponse last) {
         String why = last.getVmsCount() > 0
-                ? "still here: " + String.join(", ", last.getVmsList())
+                ? "VMs still on this host: " + String.join(", ", last.getVmsList())
                 : "no coordinator has recorded the shutdown";
         boolean isHeard = !last.getNode().isEmpty();
         return CommandException.of(
                 ExitCode.DEADLINE,
-                (isHeard ? last.getNode() : "this host") + " is not empty after " + limit.toSeconds() + " s",
+                (isHeard ? last.getNode() : "this host") + " is not drained after " + limit.toSeconds() + " s",
                 isHeard ? why : "its agent has not answered",
                 "drover status");
     }

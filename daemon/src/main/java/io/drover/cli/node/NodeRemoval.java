@@ -75,7 +75,7 @@ final class NodeRemoval {
         if (status.getHealth() == ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR) {
             throw CommandException.of(
                     ExitCode.NO_COORDINATOR,
-                    "node " + name + " is not removed",
+                    "node " + name + " was not evicted",
                     "there is no coordinator",
                     "drover status");
         }
@@ -102,7 +102,7 @@ final class NodeRemoval {
         if (!hasBegun && drain(true).getPlan().getBlockedCount() > 0) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    "node " + name + " stays",
+                    "node " + name + " was not evicted",
                     "some of its VMs cannot move",
                     "drover node drain " + name + " --dry-run");
         }
@@ -113,7 +113,10 @@ final class NodeRemoval {
             ExitCode code = OperationWatch.verdict(program, new OperationWatch(program, client).untilEnd(operation));
             if (code != ExitCode.DONE) {
                 throw CommandException.of(
-                        code, "node " + name + " stays", "it is not empty", "move or stop its VMs, then repeat this");
+                        code,
+                        "node " + name + " was not evicted",
+                        "the node still has VMs",
+                        "move or stop its VMs, then run this command again");
             }
         });
     }
@@ -129,10 +132,10 @@ final class NodeRemoval {
 
     void planVote(NodeStatus node) {
         if (removeVoter(true) || node.getVoter()) {
-            plan("take the vote from " + name, () -> {
+            plan("remove " + name + " from the voters", () -> {
                 removeVoter(false);
                 await(
-                        "it still votes",
+                        "the node is still a voter",
                         (status, now) -> !now.getVoter() && status.getQuorum().getKnown());
             });
         }
@@ -172,9 +175,9 @@ final class NodeRemoval {
         } catch (CommandException e) {
             throw CommandException.of(
                     ExitCode.DEADLINE,
-                    "node " + name + " is not removed after " + limit.toSeconds() + " s",
+                    "node " + name + " was not evicted within " + limit.toSeconds() + " s",
                     e.why(),
-                    "bring back or remove the other nodes that are down, then repeat this",
+                    "start or evict the other nodes that are down, then run this command again",
                     "drover quorum show");
         }
     }
@@ -185,7 +188,7 @@ final class NodeRemoval {
             program.note(
                     name + " has not reported to this coordinator, so it may have unclustered VMs that are not listed");
         }
-        plan("remove node " + name + " and forget its VMs that are not clustered", () -> {
+        plan("evict node " + name + " and stop tracking its unclustered VMs", () -> {
             awaitDown("its agent is running");
             remove(false);
         });
@@ -279,7 +282,10 @@ final class NodeRemoval {
                 step.action.run();
             } catch (IOException e) {
                 throw CommandException.of(
-                        ExitCode.FAILED, "not done: " + step.text, e.toString(), "remove the cause, then repeat this");
+                        ExitCode.FAILED,
+                        "not done: " + step.text,
+                        e.toString(),
+                        "fix the cause, then run this command again");
             }
             program.note("done: " + step.text);
         }

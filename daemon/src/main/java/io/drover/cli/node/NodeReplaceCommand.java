@@ -24,14 +24,18 @@ import picocli.CommandLine.Option;
 @Command(
         name = "replace",
         description = {
-            "Removes a dead node, revokes its certificates, and prints the token with which its successor joins.",
-            "It may be repeated after an interruption."
+            "Replaces a failed node: evicts it, revokes its certificates, and prints a join"
+                    + " token for the new node.",
+            "Safe to run again after an interruption."
         })
 final class NodeReplaceCommand extends WriteCommand.OfNode {
     /** Allows for several changes of the voters, a lease apart. */
     private static final Duration LIMIT = Duration.ofMinutes(5);
 
-    @Option(names = "--with", paramLabel = "NAME", description = "Name of the new node. Default: the same.")
+    @Option(
+            names = "--with",
+            paramLabel = "NAME",
+            description = "Name of the new node. Default: the name of the old node.")
     private @Nullable String successor;
 
     private String token = "";
@@ -89,10 +93,11 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         if (node.getState() != NodeState.NODE_STATE_DOWN) {
             throw CommandException.of(
                     ExitCode.REFUSED,
-                    "node " + name + " is not replaced",
-                    "it is not down",
-                    "if it works: add the new host, then run 'drover node leave --for-good' on the old one",
-                    "if it is off for good: drover node confirm-dead " + name + " --reason TEXT");
+                    "node " + name + " was not replaced",
+                    "the node is not down",
+                    "if the node still works: add the new host, then run 'drover node leave --for-good'"
+                            + " on the old host",
+                    "if the node is permanently off: drover node confirm-dead " + name + " --reason TEXT");
         }
     }
 

@@ -16,7 +16,7 @@ import java.util.List;
 public record AvailabilityView(GetAvailabilityResponse answer, ZoneId zone) {
     public List<String> lines(boolean colours) {
         if (answer.getVmsCount() == 0) {
-            return List.of("no VM was seen in that period");
+            return List.of("there is no uptime data for that period");
         }
         Table months = new Table()
                 .column("VM")

@@ -113,7 +113,7 @@ public final class HostTables {
             }
         }
         int rest = verification.getFindingsCount() - fine;
-        lines.add(Quantities.count(fine, "check") + " passed, " + rest + " to check"
+        lines.add(Quantities.count(fine, "check") + " passed, " + rest + " to review"
                 + (isAll || fine == 0 ? "" : "; --all shows all"));
         return lines;
     }

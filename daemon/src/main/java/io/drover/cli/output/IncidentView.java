@@ -38,7 +38,7 @@ public final class IncidentView {
                     outage.getVm(),
                     Quantities.date(outage.getSince(), zone),
                     outage.getSource(),
-                    outage.hasLength() ? Quantities.duration(outage.getLength()) : "not back",
+                    outage.hasLength() ? Quantities.duration(outage.getLength()) : "still down",
                     outage.getTarget());
         }
         if (!outages.isEmpty()) {

@@ -32,7 +32,7 @@ public final class LineDisplay implements ProgressDisplay {
             showIfNew("vm " + step.getVm(), step.getVm() + ": " + describe(step));
         }
         if (operation.getCancelRequested() && operation.getState() == OperationState.OPERATION_STATE_RUNNING) {
-            showIfNew("cancel", StateLabels.title(operation) + ": is being cancelled");
+            showIfNew("cancel", StateLabels.title(operation) + ": cancelling");
         }
         if (operation.getState() != OperationState.OPERATION_STATE_RUNNING) {
             showIfNew(
@@ -59,7 +59,7 @@ public final class LineDisplay implements ProgressDisplay {
             text.append(" -> ").append(step.getTarget()).append(')');
         }
         if (step.getAttempts() > 1) {
-            text.append(", try ").append(step.getAttempts());
+            text.append(", attempt ").append(step.getAttempts());
         }
         // The figures are left to the final table, because the source corrects them after the move has ended.
         String message = OperationView.withRemedy(step.getMessage(), step.getRemedy());

@@ -44,9 +44,9 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
                     i == 0 ? progress(run) : "");
         }
         List<String> lines =
-                new ArrayList<>(table.isEmpty() ? List.of("no host was or is being worked on") : table.lines(colours));
+                new ArrayList<>(table.isEmpty() ? List.of("no rolling update has been started") : table.lines(colours));
         if (config.hasNextWindow()) {
-            lines.add("the next window opens at " + Quantities.date(config.getNextWindow(), zone));
+            lines.add("the next maintenance window opens at " + Quantities.date(config.getNextWindow(), zone));
         }
         if (config.getHostUpdatesCount() > 0) {
             lines.add("");
@@ -60,7 +60,7 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
         for (HostUpdateRecord host : config.getHostUpdatesList()) {
             table.row(
                     host.getNode(),
-                    host.hasUpdatedAt() ? Quantities.date(host.getUpdatedAt(), zone) : "not on record",
+                    host.hasUpdatedAt() ? Quantities.date(host.getUpdatedAt(), zone) : "not recorded",
                     (host.getMissed().getDismissed() ? "dismissed: " : "")
                             + host.getMissed().getWhy());
         }
@@ -74,15 +74,15 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
         if (run.getRunner().isEmpty()) {
             parts.add("stopped: drover maintenance resume" + (lead.hasOrder() ? "" : " --command C"));
         } else {
-            parts.add("by " + run.getRunner());
+            parts.add("orchestrated by " + run.getRunner());
             if (lead.hasHeardAt()) {
-                parts.add("last heard at " + Quantities.date(lead.getHeardAt(), zone));
+                parts.add("last heartbeat at " + Quantities.date(lead.getHeardAt(), zone));
             }
             if (lead.hasOrder() && Quantities.instant(order.getAt()).isAfter(now)) {
-                parts.add("from " + Quantities.date(order.getAt(), zone));
+                parts.add("scheduled for " + Quantities.date(order.getAt(), zone));
             }
             if (order.hasUntil()) {
-                parts.add("no host is begun after " + Quantities.date(order.getUntil(), zone));
+                parts.add("no host starts its update after " + Quantities.date(order.getUntil(), zone));
             }
         }
         parts.add(run.getPaused() ? "paused" : "");

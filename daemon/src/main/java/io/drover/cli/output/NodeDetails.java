@@ -49,8 +49,8 @@ public final class NodeDetails {
                 "departures",
                 node.getDepartures() == 0
                         ? ""
-                        : "was lost " + Quantities.count(Integer.toUnsignedLong(node.getDepartures()), "time")
-                                + " recently");
+                        : "became unresponsive "
+                                + Quantities.count(Integer.toUnsignedLong(node.getDepartures()), "time") + " recently");
         if (node.getMemoryTotal() > 0) {
             details.line(
                     "memory",
@@ -66,7 +66,7 @@ public final class NodeDetails {
         node.getFaultsList()
                 .forEach(fault -> details.line(
                         "fault",
-                        Quantities.date(fault.getSince(), zone) + ", probe " + fault.getProbe() + ": "
+                        Quantities.date(fault.getSince(), zone) + ", health check " + fault.getProbe() + ": "
                                 + fault.getEvidence()));
         details.line("unclustered", String.join(", ", node.getOtherVmsList()));
         details.line("migrations", Integer.toUnsignedString(node.getMigrationsRunning()) + " running");
@@ -85,8 +85,8 @@ public final class NodeDetails {
     private static String reach(ShareReach share) {
         return switch (share.getState()) {
             case SHARE_STATE_REACHED -> "read in " + Quantities.duration(share.getTime());
-            case SHARE_STATE_MISSING -> "not reached";
-            case SHARE_STATE_HUNG -> "does not answer";
+            case SHARE_STATE_MISSING -> "unreachable";
+            case SHARE_STATE_HUNG -> "not responding";
             case SHARE_STATE_DENIED -> "access is denied";
             case SHARE_STATE_UNKNOWN, SHARE_STATE_UNSPECIFIED, UNRECOGNIZED -> "not known";
         };

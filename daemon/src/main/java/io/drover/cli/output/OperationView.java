@@ -122,7 +122,7 @@ public final class OperationView {
         String waits = waitsFor(operation);
         text.append(waits.isEmpty() ? "" : ", " + waits);
         if (operation.getCancelRequested()) {
-            text.append(", is being cancelled");
+            text.append(", cancelling");
         }
         if (operation.hasDeadline()) {
             Duration left = Duration.between(now, Quantities.instant(operation.getDeadline()));

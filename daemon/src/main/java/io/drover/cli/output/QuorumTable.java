@@ -18,7 +18,7 @@ public final class QuorumTable {
         details.line(
                 "voters",
                 quorum.getVotersCount() + ", version " + Long.toUnsignedString(quorum.getVersion())
-                        + (quorum.getKnown() ? "" : ", not known to a majority yet"));
+                        + (quorum.getKnown() ? "" : ", not yet confirmed by a majority"));
         details.line("next", quorum.getChange());
         if (quorum.getVotersCount() > 0) {
             lines.add("");

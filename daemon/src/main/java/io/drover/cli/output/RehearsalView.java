@@ -76,10 +76,13 @@ public final class RehearsalView {
 
     private static String meaning(RehearsalResult result) {
         return switch (result.getOutcome()) {
-            case REHEARSAL_OUTCOME_NEVER -> "try it with: drover host rehearse";
-            case REHEARSAL_OUTCOME_FAILED -> "it imports VMs in place, and their old hosts cannot take them back";
-            case REHEARSAL_OUTCOME_TAKEOVERS -> "it takes VMs over, and retires those without lasting checkpoints";
-            case REHEARSAL_OUTCOME_CHECKPOINTS -> "it takes VMs over, and retires them even with checkpoints";
+            case REHEARSAL_OUTCOME_NEVER -> "run a test failover with: drover host rehearse";
+            case REHEARSAL_OUTCOME_FAILED ->
+                "the host imports failed-over VMs in place, so they cannot move back to their former hosts";
+            case REHEARSAL_OUTCOME_TAKEOVERS ->
+                "failover works; stale registrations are removed, except for VMs that keep checkpoints";
+            case REHEARSAL_OUTCOME_CHECKPOINTS ->
+                "failover works; stale registrations are removed, even for VMs with checkpoints";
             default -> "";
         };
     }

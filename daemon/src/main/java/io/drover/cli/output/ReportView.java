@@ -14,10 +14,10 @@ public final class ReportView {
     public static List<String> lines(CompatibilityReport report, boolean colours) {
         List<String> lines = new ArrayList<>();
         if (report.getObjectionsCount() == 0) {
-            lines.add("the hosts have no objections");
+            lines.add("the hosts found no compatibility problems");
             return lines;
         }
-        lines.add("what the hosts say: " + Quantities.count(report.getObjectionsCount(), "objection"));
+        lines.add("compatibility check: " + Quantities.count(report.getObjectionsCount(), "objection"));
         Table table = new Table()
                 .column("VM")
                 .column("FROM")

@@ -34,7 +34,8 @@ public final class RulesView {
         if (status.getHolds()) {
             return "";
         }
-        return status.getWhere() + "; " + (status.getWhy().isEmpty() ? "is being repaired" : status.getWhy());
+        return status.getWhere() + "; "
+                + (status.getWhy().isEmpty() ? "the cluster is correcting this" : status.getWhy());
     }
 
     /** A rule in a few words. */

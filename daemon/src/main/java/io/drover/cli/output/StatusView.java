@@ -9,7 +9,6 @@ import io.drover.model.text.NameOrder;
 import io.drover.model.text.Summaries;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmHosts;
-import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
@@ -138,11 +137,12 @@ public final class StatusView {
     }
 
     private static String message(VmStatus vm) {
-        boolean isLess = vm.getCare() == Care.CARE_WATCHED || vm.getCare() == Care.CARE_MOVED;
-        return Stream.of(
-                        vm.getMessage(),
-                        vm.hasMove() ? vm.getMove().getPercent() + " %" : "",
-                        isLess ? "only " + StateLabels.lower(vm.getCare()) : "")
+        String protection = switch (vm.getCare()) {
+            case CARE_WATCHED -> "monitor only";
+            case CARE_MOVED -> "migration only";
+            default -> "";
+        };
+        return Stream.of(vm.getMessage(), vm.hasMove() ? vm.getMove().getPercent() + " %" : "", protection)
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }
@@ -168,7 +168,7 @@ public final class StatusView {
         if (status.getOpenNodesCount() > 0) {
             lines.add(line(
                     "access",
-                    "open: anybody who reaches "
+                    "unauthenticated: anyone who can reach "
                             + (status.getOpenNodesCount() == 1
                                     ? status.getOpenNodes(0)
                                     : "one of " + status.getOpenNodesCount() + " nodes")
@@ -207,10 +207,10 @@ public final class StatusView {
             if (group.isOfEquals()) {
                 String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
                 lines.add(line(label, colour.paint(FaultTitles.of(group) + names, colours)));
-                lines.add(line("", "  such as: " + group.lead().text()));
+                lines.add(line("", "  for example: " + group.lead().text()));
             } else {
                 lines.add(line(label, colour.paint(group.lead().text(), colours)));
-                FaultTitles.effects(group).forEach(effect -> lines.add(line("", "  so: " + effect)));
+                FaultTitles.effects(group).forEach(effect -> lines.add(line("", "  effect: " + effect)));
             }
             int at = status.getProblemsList().indexOf(group.lead().text());
             if (at < status.getToDoCount() && !status.getToDo(at).isEmpty()) {

@@ -11,11 +11,13 @@ import picocli.CommandLine.Option;
 @Command(
         name = "balance",
         description = {
-            "Moves at most 20 VMs live: first to where their rules and preferred owners want them, and then to even out the nodes' memory use.",
-            "It evens out differences above 10 points, and takes no VM to a node that it prefers less for that."
+            "Balances the hosts with up to 20 live migrations."
+                    + " VMs are moved first to satisfy rules and preferred owners, and then to even out memory use.",
+            "Memory use is balanced if it differs by more than 10 percentage points."
+                    + " A VM is never moved to a less preferred host to balance memory."
         })
 public final class BalanceCommand extends WriteCommand {
-    @Option(names = "--wait", description = "Show progress until the moves have ended.")
+    @Option(names = "--wait", description = "Show progress until the migrations have finished.")
     private boolean wait;
 
     @Override

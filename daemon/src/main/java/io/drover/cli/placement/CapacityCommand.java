@@ -19,8 +19,9 @@ import picocli.CommandLine.Command;
 @Command(
         name = "capacity",
         description = {
-            "Shows how many hosts may fail at once, which failures would be the worst, and what the loss of a rack or a site means.",
-            "Exit code 1: fewer than placement.spareHosts have room."
+            "Shows how many simultaneous host failures the cluster can tolerate."
+                    + " Also shows the worst combinations of failures, and the effect of losing a rack or a site.",
+            "Exit code 1: the spare capacity covers fewer host failures than" + " placement.spareHosts requires."
         })
 public final class CapacityCommand extends BaseCommand.Client {
 
@@ -34,21 +35,22 @@ public final class CapacityCommand extends BaseCommand.Client {
     private List<String> lines(GetCapacityResponse answer) {
         boolean colours = program().printer().colours();
         List<String> lines = new ArrayList<>();
-        lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: there is room for the VMs of "
-                + answer.getToleratedByRoom() + ", and the quorum survives " + answer.getToleratedByQuorum()
+        lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: the spare capacity covers "
+                + answer.getToleratedByRoom() + ", and the quorum tolerates " + answer.getToleratedByQuorum()
                 + "; placement.spareHosts is " + answer.getSpareHosts());
         Table worst = table("WORST LOSS");
         for (HostLoss loss : answer.getWorstList()) {
             addRow(
                     worst,
-                    String.join(", ", loss.getNodesList()) + (loss.getExhaustive() ? "" : " (of those tried)"),
+                    String.join(", ", loss.getNodesList())
+                            + (loss.getExhaustive() ? "" : " (worst of the combinations checked)"),
                     loss);
         }
         lines.add("");
         lines.addAll(worst.lines(colours));
         Table places = table("LOSS OF");
         for (PlaceLoss place : answer.getPlacesList()) {
-            addRow(places, place.getPlace() + (place.getKeepsQuorum() ? "" : " (stops the cluster)"), place.getLoss());
+            addRow(places, place.getPlace() + (place.getKeepsQuorum() ? "" : " (quorum is lost)"), place.getLoss());
         }
         if (!places.isEmpty()) {
             lines.add("");

@@ -27,7 +27,8 @@ import picocli.CommandLine.TypeConversionException;
 /** {@code drover rack}. */
 @Command(
         name = "rack",
-        description = "Assigns nodes to racks and sites, which rules and the schedule of migrations use.",
+        description = "Assigns nodes to racks and sites (fault domains)."
+                + " Rules and migration scheduling use these assignments.",
         subcommands = {RackCommand.ListRacks.class, RackCommand.SetRack.class, RackCommand.Remove.class})
 public final class RackCommand {
 
@@ -64,7 +65,8 @@ public final class RackCommand {
     /** {@code drover rack set}. */
     @Command(
             name = "set",
-            description = "Adds a rack, or replaces the rack with that name. Its nodes leave their former racks.")
+            description = "Adds a rack, or replaces the rack with that name."
+                    + " The nodes are removed from their previous racks.")
     static final class SetRack extends WriteCommand {
 
         @Parameters(index = "0", paramLabel = "RACK", description = "Name of the rack.")
@@ -75,24 +77,28 @@ public final class RackCommand {
                 arity = "1..*",
                 split = ",",
                 paramLabel = "NODE",
-                description = "Names of its nodes.")
+                description = "Names of the nodes in the rack.")
         private List<String> nodes = List.of();
 
-        @Option(names = "--site", paramLabel = "SITE", description = "Its site. Default: a site of its own.")
+        @Option(
+                names = "--site",
+                paramLabel = "SITE",
+                description = "The site that contains the rack. Default: the rack counts as a separate site.")
         private String site = "";
 
         @Option(
                 names = "--link",
                 paramLabel = "RATE",
                 converter = Rates.class,
-                description = "Rate of each host's migration network, such as 10Gbit. Default: placement.link.")
+                description =
+                        "The bandwidth of each host's migration network, such as 10Gbit. Default: placement.link.")
         private long link;
 
         @Option(
                 names = "--uplink",
                 paramLabel = "RATE",
                 converter = Rates.class,
-                description = "Rate to and from other racks. Default: no bottleneck.")
+                description = "The bandwidth between this rack and other racks. Default: unlimited.")
         private long uplink;
 
         @Override
@@ -124,7 +130,7 @@ public final class RackCommand {
     }
 
     /** {@code drover rack remove}. */
-    @Command(name = "remove", description = "Removes a rack. Each of its nodes then counts as a rack of its own.")
+    @Command(name = "remove", description = "Removes a rack. Each of its nodes then counts as a separate rack.")
     static final class Remove extends WriteCommand {
 
         @Parameters(paramLabel = "RACK", description = "Name of the rack.")

@@ -27,11 +27,11 @@ import picocli.CommandLine.Parameters;
 /** {@code drover rules}. */
 @Command(
         name = "rules",
-        description = "Lists, adds and removes rules: VMs that belong on one node, or on different ones.",
+        description = "Lists, adds and removes affinity and anti-affinity rules.",
         subcommands = {RulesCommand.ListRules.class, RulesCommand.Add.class, RulesCommand.Remove.class})
 public final class RulesCommand {
     /** {@code drover rules list}. */
-    @Command(name = "list", description = "Lists the rules, and whether each holds now.")
+    @Command(name = "list", description = "Lists the rules, and whether each is currently satisfied.")
     static final class ListRules extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
@@ -48,9 +48,10 @@ public final class RulesCommand {
             name = "add",
             description = {
                 "Adds a rule, or replaces the rule with that name.",
-                "An enforced rule always holds: VMs are moved for it, and one that cannot run without"
-                        + " breaking it waits. Any other is kept where possible when a VM is placed, and moves"
-                        + " nothing. Enforced rules that contradict each other are refused."
+                "By default, a rule is a preference: it is followed where possible when a VM is"
+                        + " placed, and causes no migrations. With --enforced, VMs are migrated to satisfy the"
+                        + " rule, and a VM stays off if starting it would violate the rule."
+                        + " Enforced rules that contradict each other are rejected."
             })
     static final class Add extends WriteCommand {
         @Parameters(
@@ -64,13 +65,14 @@ public final class RulesCommand {
                 paramLabel = "KIND",
                 converter = Choices.RuleKind.class,
                 completionCandidates = Choices.RuleKinds.class,
-                description = "together: all on one node; separate: no two on one node.")
+                description = "together (affinity): keep the VMs on the same host; separate (anti-affinity): keep"
+                        + " them on different hosts.")
         private AffinityKind kind = AffinityKind.AFFINITY_KIND_UNSPECIFIED;
 
         @Parameters(index = "2..*", arity = "2..*", paramLabel = "VM", description = "Names of the VMs, at least two.")
         private List<String> vms = List.of();
 
-        @Option(names = "--enforced", description = "Enforce the rule.")
+        @Option(names = "--enforced", description = "Make the rule mandatory instead of a preference.")
         private boolean enforced;
 
         @Option(
@@ -78,7 +80,7 @@ public final class RulesCommand {
                 paramLabel = "SCOPE",
                 converter = Choices.Scope.class,
                 completionCandidates = Choices.Scopes.class,
-                description = "What the VMs share or do not share: host, rack or site. Default: host.")
+                description = "The fault domain that the rule applies to: host, rack or site. Default: host.")
         private RuleScope scope = RuleScope.RULE_SCOPE_UNSPECIFIED;
 
         @Override
@@ -112,9 +114,9 @@ public final class RulesCommand {
                             .anyMatch(vm -> NameMatch.of(vm, each.getRule().getVmsList())
                                     .isPresent()))
                     .forEach(each -> program()
-                            .note("rule " + each.getRule().getName() + " does not hold: " + each.getWhere()
+                            .note("rule " + each.getRule().getName() + " is violated: " + each.getWhere()
                                     + "\n  why:   " + each.getWhy()
-                                    + "\n  to do: if it is not to wait for a change: drover rules remove "
+                                    + "\n  to do: fix the cause, or remove the rule: drover rules remove "
                                     + each.getRule().getName()));
         }
 

@@ -9,7 +9,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /** {@code drover agent}. */
-@Command(name = "agent", description = "Runs the agent of this host.")
+@Command(name = "agent", description = "Runs the agent, which is the Drover service on a host.")
 public final class AgentCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The agent's configuration file.")
     private @Nullable Path config;

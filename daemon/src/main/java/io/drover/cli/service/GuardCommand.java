@@ -11,8 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code drover guard}. */
 @Command(
         name = "guard",
-        description = "Pauses this host's guests before its lease expires if the agent does not; started and"
-                + " supervised by the agent.")
+        description = "Runs the watchdog process. It pauses this host's highly available VMs before the"
+                + " lease expires if the agent fails to. The agent starts and supervises this process.")
 public final class GuardCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The agent's configuration file.")
     private @Nullable Path config;

@@ -35,15 +35,15 @@ import picocli.CommandLine.Option;
 /** {@code drover local}. */
 @Command(
         name = "local",
-        description = "Runs a whole cluster on this machine, each node a process of its own, for trying Drover out.",
+        description = "Runs a trial cluster on this machine. Each node is a separate process.",
         subcommands = {LocalCommand.Up.class, LocalCommand.Down.class, LocalCommand.Status.class})
 public final class LocalCommand {
     /** {@code drover local up}. */
     @Command(
             name = "up",
             description = {
-                "Starts a local cluster and waits until it is quorate and its guests run.",
-                "Exit code 2: a port is in use or an option is invalid; 3: one is already running."
+                "Starts a local cluster, and waits until it has quorum and its VMs are running.",
+                "Exit code 2: a port is in use or an option is invalid; 3: a local cluster is" + " already running."
             })
     static final class Up extends BaseCommand {
         private static final long DEFAULT_GUEST_MEMORY = 64L << 20;
@@ -60,9 +60,8 @@ public final class LocalCommand {
 
         @Option(
                 names = "--witness",
-                description =
-                        "Also start a witness, which votes and runs no VMs: with it, two nodes survive the loss of"
-                                + " one. Only with --nodes 2.")
+                description = "Also start a witness, so that a two-host cluster survives the failure of either host."
+                        + " Requires --nodes 2.")
         private boolean witness;
 
         @Option(names = "--tls", description = "Require mutual TLS, as an installed cluster does.")
@@ -71,9 +70,8 @@ public final class LocalCommand {
         @Option(
                 names = "--hypervisor",
                 paramLabel = "KIND",
-                description =
-                        "qemu: real guests; sim: guests that only pretend to run; hyperv-emulated: Hyper-V hosts that"
-                                + " drover-sim emulates, with guests of 1 GiB. Default: qemu.")
+                description = "qemu: real VMs; sim: simulated VMs; hyperv-emulated: Hyper-V hosts emulated by"
+                        + " drover-sim, with VMs of 1 GiB. Default: qemu.")
         private String hypervisor = "qemu";
 
         @Option(
@@ -82,43 +80,41 @@ public final class LocalCommand {
                 description = "Language of emulated Hyper-V hosts: en-US or ja-JP. Default: en-US.")
         private @Nullable String locale;
 
-        @Option(names = "--vms", paramLabel = "K", description = "Create and start this many guests. Default: 0.")
+        @Option(names = "--vms", paramLabel = "K", description = "The number of VMs to create and start. Default: 0.")
         private int guests;
 
         @Option(
                 names = "--vm-memory",
                 paramLabel = "SIZE",
                 converter = Sizes.class,
-                description = "Memory of each guest. Default: 64MiB.")
+                description = "Memory of each VM. Default: 64MiB.")
         private Long guestMemory = DEFAULT_GUEST_MEMORY;
 
         @Option(
                 names = "--set",
                 paramLabel = "NAME=VALUE",
-                description =
-                        "A setting of the cluster, as for 'drover config set', in force before any guest is added."
-                                + " May be repeated.")
+                description = "A cluster setting, as for 'drover config set'. It is applied before any VM is added."
+                        + " May be repeated.")
         private List<String> assignments = new ArrayList<>();
 
         @Option(
                 names = "--directory",
                 paramLabel = "DIR",
-                description = "Where everything is kept. Default: .drover/local in the home folder.")
+                description = "The folder for the cluster's files. Default: .drover/local in the home folder.")
         private @Nullable Path directory;
 
         @Option(
                 names = "--base-port",
                 paramLabel = "PORT",
-                description =
-                        "Node N serves gRPC at PORT+N, pages at PORT+100+N, ZooKeeper from PORT+200+N; 0: any free"
-                                + " ports. Default: 7100.")
+                description = "Node N uses PORT+N for gRPC, PORT+100+N for the web UI, and ports from PORT+200+N"
+                        + " for ZooKeeper. 0 selects any free ports. Default: 7100.")
         private int basePort = 7100;
 
         @Option(
                 names = "--start-timeout",
                 paramLabel = "DURATION",
                 converter = Durations.class,
-                description = "How long the cluster may take, and then the guests. Default: 2m.")
+                description = "How long to wait for the cluster to start, and then again for its VMs. Default: 2m.")
         private Duration startTimeout = Duration.ofMinutes(2);
 
         @Override
@@ -198,10 +194,10 @@ public final class LocalCommand {
 
         private void sayHowToGoOn(LocalCluster.Up up) {
             program()
-                    .note("look at it: drover status --watch   or   "
+                    .note("show the status: drover status --watch   or   "
                             + up.pages().get(0));
-            program().note("empty a node: drover node drain node1 --wait");
-            program().note("stop it: drover local down");
+            program().note("drain a host: drover node drain node1 --wait");
+            program().note("stop the cluster: drover local down");
             Path own = program().surroundings().folder().resolve(AgentList.OWN_FILE);
             boolean named =
                     program().surroundings().variable(AgentList.AGENTS_VARIABLE).isPresent()
@@ -213,7 +209,10 @@ public final class LocalCommand {
                 String agents = up.agents().agents().stream()
                         .map(AgentAddress::toString)
                         .collect(Collectors.joining(","));
-                program().note("note: your own list of agents comes first; for this cluster add --agents " + agents);
+                program()
+                        .note(
+                                "note: your configured list of agents takes precedence; to use this cluster, add --agents "
+                                        + agents);
             }
         }
     }
@@ -221,12 +220,15 @@ public final class LocalCommand {
     /** {@code drover local down}. */
     @Command(
             name = "down",
-            description = "Turns the guests of the local cluster off, ends its processes, and removes its folder.")
+            description = "Turns off the local cluster's VMs, stops its processes, and removes its folder.")
     static final class Down extends BaseCommand {
-        @Option(names = "--directory", paramLabel = "DIR", description = "Its folder. Default: that of the last one.")
+        @Option(
+                names = "--directory",
+                paramLabel = "DIR",
+                description = "The cluster's folder. Default: the folder of the most recent local cluster.")
         private @Nullable Path directory;
 
-        @Option(names = "--keep", description = "Keep the folder with its logs and records.")
+        @Option(names = "--keep", description = "Keep the folder, including the logs and the cluster database.")
         private boolean keep;
 
         @Override
@@ -249,10 +251,13 @@ public final class LocalCommand {
             name = "status",
             description = {
                 "Shows the processes of the local cluster.",
-                "Exit code 0: all run; 1: one has gone, or there is no local cluster."
+                "Exit code 0: all processes are running; 1: a process has exited, or there is" + " no local cluster."
             })
     static final class Status extends BaseCommand {
-        @Option(names = "--directory", paramLabel = "DIR", description = "Its folder. Default: that of the last one.")
+        @Option(
+                names = "--directory",
+                paramLabel = "DIR",
+                description = "The cluster's folder. Default: the folder of the most recent local cluster.")
         private @Nullable Path directory;
 
         @Override

@@ -28,7 +28,8 @@ public final class ServiceCommand {
     @Command(
             name = "install",
             description = {
-                "Installs or updates the service drover-agent, which restarts after any failure. It is not started.",
+                "Installs or updates the drover-agent service, without starting it."
+                        + " The service is set to restart after any failure.",
                 "Install-Drover.ps1 calls this, and then sets the service's account."
             })
     static final class Install extends BaseCommand {
@@ -44,10 +45,11 @@ public final class ServiceCommand {
         @Option(
                 names = "--java-home",
                 paramLabel = "FOLDER",
-                description = "The Java that runs the service. Default: the one that runs this command.")
+                description =
+                        "The Java installation for the service. Default: the installation that runs this command.")
         private Path javaHome = Path.of(System.getProperty("java.home"));
 
-        @Option(names = "--dry-run", description = "Show the commands; change nothing.")
+        @Option(names = "--dry-run", description = "Show the installation commands without running them.")
         private boolean dryRun;
 
         @Override
@@ -107,7 +109,7 @@ public final class ServiceCommand {
                         ExitCode.USAGE,
                         NOT_INSTALLED,
                         "there is no " + service.jvm(),
-                        "give --java-home a 64-bit Java");
+                        "specify a 64-bit Java installation with --java-home");
             }
             return service;
         }

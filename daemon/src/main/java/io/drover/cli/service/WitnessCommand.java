@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code drover witness}. */
 @Command(
         name = "witness",
-        description = "Runs a witness: the third voter of two nodes, on a machine of its own that runs no VMs.")
+        description = "Runs a witness, which is the third voter of a two-host cluster."
+                + " It needs a separate machine, and runs no VMs.")
 public final class WitnessCommand implements Callable<Integer> {
     @Option(
             names = "--config",

@@ -11,7 +11,8 @@ import picocli.CommandLine.Option;
 /** {@code drover zookeeper}. */
 @Command(
         name = "zookeeper",
-        description = "Runs one server of the cluster's own ZooKeeper ensemble; started and supervised by the agent.")
+        description = "Runs an embedded ZooKeeper server for the cluster database."
+                + " The agent starts and supervises this process.")
 public final class ZooKeeperCommand implements Callable<Integer> {
     @Option(names = "--config", required = true, paramLabel = "FILE", description = "The server's configuration file.")
     private @Nullable Path config;

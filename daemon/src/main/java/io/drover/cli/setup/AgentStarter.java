@@ -50,7 +50,7 @@ public final class AgentStarter {
                     ExitCode.FAILED,
                     "the node is set up, but its agent did not start",
                     output,
-                    "remove the cause, then repeat the command");
+                    "fix the cause, then run this command again");
         }
         return Optional.of(output);
     }

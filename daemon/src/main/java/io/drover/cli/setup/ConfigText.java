@@ -11,7 +11,7 @@ public final class ConfigText {
 
     public static String of(NewHost host, JoinResponse place) {
         return """
-                # This node's configuration. agent.example.yaml explains all keys, such as fencing devices and probes.
+                # This node's configuration. agent.example.yaml explains all keys, such as fencing devices and health checks.
                 # After a change, run 'drover config check' on this file and restart the agent. VMs keep running.
                 cluster: %s
                 node: %s
@@ -19,7 +19,7 @@ public final class ConfigText {
 
                 # Where operators and the other agents connect.
                 grpc: %s
-                # The web page, the HTTP API and /metrics.
+                # The web UI, the HTTP API and /metrics.
                 http: %s
 
                 # Every connection needs a certificate of this cluster. The keys are in the data folder, under tls.
@@ -51,13 +51,14 @@ public final class ConfigText {
                 .collect(Collectors.joining("\n"));
         long seconds = place.getReplaceAfter().getSeconds();
         String managed = place.hasReplaceAfter()
-                ? "  # Up to five nodes run their servers. Another takes over once this one has been down this long.\n"
-                        + "  replaceAfter: " + (seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s")
+                ? "  # Up to five nodes run a ZooKeeper server."
+                        + " Another node replaces this server after it has been down this long." + "\n  replaceAfter: "
+                        + (seconds % 60 == 0 ? seconds / 60 + "m" : seconds + "s")
                 : "";
         return """
                 embedded:
                   id: %s
-                  # The servers when this node was set up. The ensemble keeps track of later ones.
+                  # The servers at the time this node was set up. Later changes are tracked automatically.
                   servers:
                 %s""".formatted(place.getServerId(), servers.indent(4) + managed);
     }
@@ -67,12 +68,12 @@ public final class ConfigText {
         return switch (kind) {
             case "hyperv" -> """
                     type: hyperv
-                    # Where to look for the VMs of a dead host.
+                    # The folders to search for the VMs of a failed host.
                     # folders: ['\\\\fs\\vms']""";
             case "qemu" -> """
                     type: qemu
                     directory: %s
-                    # kvm where it works, else tcg, which is much slower. VMs move live only between hosts with the same.
+                    # auto selects kvm if available, or else the much slower tcg. Live migration needs the same on both hosts.
                     accelerator: auto""".formatted(guests);
             case "sim" -> """
                     type: simulated

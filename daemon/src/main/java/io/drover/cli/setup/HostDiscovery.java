@@ -33,7 +33,7 @@ public final class HostDiscovery {
     /** Returns the host's name without its domain. */
     public static String shortName() {
         return self().map(own -> own.getHostName().replaceFirst("\\..*", ""))
-                .orElseThrow(() -> unclear("its own name does not resolve", "--node NAME"));
+                .orElseThrow(() -> unclear("this host's name cannot be resolved", "--node NAME"));
     }
 
     /** Returns the host's name if that resolves to one of its network addresses, or else its only IPv4 address. */
@@ -50,7 +50,8 @@ public final class HostDiscovery {
                         .toList());
         if (candidates.size() != 1) {
             throw unclear(
-                    "it is unclear where other hosts reach it; its addresses are " + Summaries.all(candidates),
+                    "Drover cannot determine which address other hosts should use; this host has "
+                            + Summaries.all(candidates),
                     "--address HOST");
         }
         return candidates.get(0);

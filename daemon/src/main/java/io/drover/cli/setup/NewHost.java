@@ -44,7 +44,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
             throw refused(
                     ExitCode.USAGE,
                     "the ports are " + Summaries.all(ports),
-                    "give --ports five different numbers from 1 to 65535");
+                    "specify five different numbers from 1 to 65535 with --ports");
         }
     }
 
@@ -80,8 +80,8 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
             if (Files.exists(sign)) {
                 throw refused(
                         ExitCode.REFUSED,
-                        "it is a node already: " + sign + " exists",
-                        "to start over, drain and remove the node, then delete " + config + " and empty " + data);
+                        "this host is already a node: " + sign + " exists",
+                        "to start over, drain and evict the node, then delete " + config + " and empty " + data);
             }
             Path folder = Stream.iterate(sign, Objects::nonNull, Path::getParent)
                     .filter(Files::exists)
@@ -101,7 +101,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
             } catch (IOException e) {
                 throw refused(
                         ExitCode.USAGE,
-                        "it cannot listen on " + listening + ": " + e.getMessage(),
+                        "the agent cannot listen on " + listening + ": " + e.getMessage(),
                         "correct --address, or choose other --ports");
             }
         }
@@ -132,11 +132,11 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         String text = "agents: [" + ConfigText.quoted(grpc()) + "]\ncredentials: "
                 + ConfigText.quoted(tls().administrator()) + "\n";
         if (Files.exists(clientFile)) {
-            return clientFile + " is left as it is; for this cluster it needs:\n" + text.strip();
+            return clientFile + " was not changed; to use this cluster, it must contain:\n" + text.strip();
         }
         Files.createDirectories(clientFile.resolveSibling(""));
         Files.writeString(clientFile, text);
-        return "wrote " + clientFile + ", with which this account administers the cluster";
+        return "wrote " + clientFile + ", which lets this account administer the cluster";
     }
 
     private static CommandException refused(ExitCode code, String why, String remedy) {

@@ -56,8 +56,8 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
                 "--Install=" + procrun(),
                 "--DisplayName=Drover agent",
                 isWitness
-                        ? "--Description=Votes in a cluster of two hosts."
-                        : "--Description=Keeps the virtual machines of this host running as part of its cluster.",
+                        ? "--Description=Acts as the witness of a two-host Drover cluster."
+                        : "--Description=Provides high availability for the virtual machines of this host.",
                 // The network and Hyper-V start first.
                 "--Startup=delayed",
                 // Procrun adds these on install but not on update. The agent waits for vmms and WinRM itself.
@@ -86,7 +86,7 @@ public record WindowsService(Path jar, Path javaHome, String flags, Path config,
         for (String item : items) {
             if (item.contains(";") || item.contains("#")) {
                 throw new IllegalArgumentException(
-                        "'" + item + "' contains ; or #, which the service takes for separators");
+                        "'" + item + "' contains ; or #, which the service treats as separators");
             } else if (item.contains("'")) {
                 // Procrun has no way to escape it.
                 throw new IllegalArgumentException(item + " contains an apostrophe, which the service would drop");

@@ -7,25 +7,25 @@ import io.drover.proto.v1.ProblemKind;
 /** Exit codes for scripts. The numbers never change. */
 public enum ExitCode {
     /** Done; for {@code status}: healthy. */
-    DONE(0, "done; for status: healthy"),
+    DONE(0, "success; for status: the cluster is healthy"),
 
     /** It failed; for {@code status}: degraded. */
-    FAILED(1, "it failed, or you said no; for status: degraded"),
+    FAILED(1, "the command failed, or you declined the confirmation; for status: the cluster is degraded"),
 
     /** The command line or a configuration is invalid. */
-    USAGE(2, "usage or configuration"),
+    USAGE(2, "invalid command line or configuration"),
 
     /** Refused or blocked, with the reasons. */
-    REFUSED(3, "refused or blocked, with the reasons"),
+    REFUSED(3, "the request was refused or is blocked; the output gives the reasons"),
 
     /** No quorum or no coordinator. */
     NO_COORDINATOR(4, "no quorum or no coordinator"),
 
     /** The deadline passed with work remaining. */
-    DEADLINE(5, "the deadline passed and something is left"),
+    DEADLINE(5, "the operation was unfinished at its deadline"),
 
     /** No agent could be reached. */
-    UNREACHABLE(6, "no agent reachable");
+    UNREACHABLE(6, "no agent is reachable");
 
     private final int number;
     private final String meaning;

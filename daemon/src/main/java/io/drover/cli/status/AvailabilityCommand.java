@@ -25,8 +25,9 @@ import picocli.CommandLine.TypeConversionException;
 @Command(
         name = "availability",
         description = {
-            "Shows each VM's share of time up by month, and its outages. The history is kept for 400 days.",
-            "The share leaves out planned outages. If some time is unknown, the table shows a range."
+            "Shows each VM's monthly uptime percentage and its outages. The history is kept for 400 days.",
+            "Planned downtime is excluded from the percentage."
+                    + " If a VM's state is unknown for part of the period, the table shows a range."
         })
 public final class AvailabilityCommand extends BaseCommand.Client {
     /** What a CSV file lists. */
@@ -38,7 +39,7 @@ public final class AvailabilityCommand extends BaseCommand.Client {
     @Parameters(
             paramLabel = "VM",
             arity = "0..*",
-            description = "Only these VMs. Default: all, including removed ones.")
+            description = "The VMs to show. Default: all, including removed VMs.")
     private List<String> vms = List.of();
 
     @Mixin
@@ -84,7 +85,8 @@ public final class AvailabilityCommand extends BaseCommand.Client {
                         .warn(vm.getOmittedOutages() + " earlier outages of " + vm.getVm()
                                 + " are not listed; use --until to see them"));
         answer.getSilentNodesList()
-                .forEach(node -> program().warn(node + " does not answer; what only it has kept counts as unknown"));
+                .forEach(node -> program()
+                        .warn(node + " is unresponsive; periods that only this node has recorded count as unknown"));
         AvailabilityView view = new AvailabilityView(answer, here.zone());
         Printer printer = program().printer();
         if (csv == null) {

@@ -12,16 +12,16 @@ import picocli.CommandLine.Option;
 
 /** The options that choose events. */
 final class EventOptions {
-    @Option(names = "--vm", paramLabel = "VM", description = "Only events about this VM.")
+    @Option(names = "--vm", paramLabel = "VM", description = "Show only events about this VM.")
     private String vm = "";
 
-    @Option(names = "--node", paramLabel = "NODE", description = "Only events that concern this node.")
+    @Option(names = "--node", paramLabel = "NODE", description = "Show only events about this node.")
     private String node = "";
 
     @Option(
             names = "--search",
             paramLabel = "WORDS",
-            description = "Only events with all of these words in their subject, text or user. Ignores case.")
+            description = "Show only events with all of these words in their subject, text or user. Ignores case.")
     private String search = "";
 
     @Mixin
@@ -30,7 +30,7 @@ final class EventOptions {
     @Option(
             names = "--severity",
             paramLabel = "LEVEL",
-            description = "Only events of this level or a worse one: info, warning or error.")
+            description = "The minimum severity to show: info, warning or error.")
     private String severity = "";
 
     /**

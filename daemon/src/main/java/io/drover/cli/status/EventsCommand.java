@@ -22,7 +22,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code drover events}. */
-@Command(name = "events", description = "Shows the cluster's history, oldest first.")
+@Command(name = "events", description = "Shows the cluster's events, oldest first.")
 public final class EventsCommand extends BaseCommand.Client {
     private static final int DEFAULT_LIMIT = 100;
     private static final int GREATEST_LIMIT = 10_000;
@@ -30,7 +30,10 @@ public final class EventsCommand extends BaseCommand.Client {
     @Option(names = "--follow", description = "Follow new events as they happen, until Ctrl-C.")
     private boolean follow;
 
-    @Option(names = "--limit", paramLabel = "N", description = "The newest N, 1 to 10000. Default: 100.")
+    @Option(
+            names = "--limit",
+            paramLabel = "N",
+            description = "Show only the newest N events, from 1 to 10000. Default: 100.")
     private int limit = DEFAULT_LIMIT;
 
     @Mixin
@@ -43,14 +46,15 @@ public final class EventsCommand extends BaseCommand.Client {
                     ExitCode.USAGE,
                     "--limit: " + limit + " (expected: 1 to " + GREATEST_LIMIT + ")",
                     "",
-                    "give another");
+                    "specify a number in that range");
         }
         Surroundings here = program().surroundings();
         ListEventsRequest request = filters.request(here.clock().instant().atZone(here.zone()))
                 .setLimit(limit)
                 .build();
         if (follow && request.hasUntil()) {
-            throw CommandException.of(ExitCode.USAGE, "--follow has no end", "", "leave out --until or --follow");
+            throw CommandException.of(
+                    ExitCode.USAGE, "--follow cannot be combined with --until", "", "omit --until or --follow");
         }
         return follow ? follow(client, request) : list(client, request);
     }
@@ -58,7 +62,9 @@ public final class EventsCommand extends BaseCommand.Client {
     private List<Event> past(ClusterClient client, ListEventsRequest request) {
         ListEventsResponse answer = client.read(stub -> stub.listEvents(request));
         if (answer.getSilentNodesCount() > 0) {
-            program().note("could not be asked: " + String.join(", ", answer.getSilentNodesList()));
+            program()
+                    .note("events may be missing from these unresponsive nodes: "
+                            + String.join(", ", answer.getSilentNodesList()));
         }
         // An older agent ignores the filters.
         return answer.getEventsList().stream().filter(new EventFilter(request)).toList();

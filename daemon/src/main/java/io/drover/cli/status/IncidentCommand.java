@@ -17,13 +17,14 @@ import picocli.CommandLine.Option;
 /** {@code drover incident}. */
 @Command(
         name = "incident",
-        description =
-                "Tells the last failure, or the last one in a period: its first sign, the proof, each VM's outage, and what is still to do.")
+        description = "Shows the timeline of the last failure and its recovery."
+                + " It includes the first symptom, how the host was fenced, each VM's outage, and what"
+                + " you still need to do. Use --since and --until to select an earlier incident.")
 public final class IncidentCommand extends BaseCommand.Client {
     @Mixin
     private final PeriodOptions period = new PeriodOptions();
 
-    @Option(names = "--list", description = "Instead list the incidents of the period, newest first.")
+    @Option(names = "--list", description = "List all incidents in the period, newest first.")
     private boolean isList;
 
     @Override

@@ -16,14 +16,18 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
 /** {@code drover notify}. */
-@Command(name = "notify", description = "Tries out notifications.", subcommands = NotifyCommand.SendTest.class)
+@Command(
+        name = "notify",
+        description = "Tests email, webhook and log notifications.",
+        subcommands = NotifyCommand.SendTest.class)
 public final class NotifyCommand {
     /** {@code drover notify test}. */
     @Command(
             name = "test",
             description = {
-                "Sends a test message to each target and log in an agent's configuration file, from this host.",
-                "Exit code 1: one of them failed."
+                "Sends a test message from this host to each notification target and log in an"
+                        + " agent's configuration file.",
+                "Exit code 1: at least one message could not be sent."
             })
     static final class SendTest extends BaseCommand {
         @Parameters(paramLabel = "FILE", description = "The configuration file.")
@@ -36,8 +40,8 @@ public final class NotifyCommand {
             if (messages.isEmpty()) {
                 throw CommandException.of(
                         ExitCode.USAGE,
-                        "no test message is sent",
-                        config + " names no target and no log",
+                        "no test message was sent",
+                        config + " defines no notification target or log",
                         "add the section 'notifications', as in agent.example.yaml");
             }
             program()

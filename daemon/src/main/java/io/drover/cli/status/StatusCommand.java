@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "status",
         description = {
-            "Shows the cluster at a glance.",
+            "Shows the cluster's health, nodes and current problems.",
             "Exit code 0: healthy; 1: degraded; 4: no quorum or no coordinator."
         })
 public final class StatusCommand extends BaseCommand.Client {

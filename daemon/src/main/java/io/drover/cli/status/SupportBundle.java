@@ -111,7 +111,7 @@ public final class SupportBundle {
         if (files.isEmpty()) {
             throw CommandException.of(
                     ExitCode.FAILED,
-                    "there is nothing to put into a bundle",
+                    "no data could be collected for the support bundle",
                     String.join("; ", missing),
                     "run this on a host, with --config");
         }
@@ -124,8 +124,8 @@ public final class SupportBundle {
                 zip.write(each.getValue());
             }
         } catch (IOException e) {
-            String why = e instanceof FileAlreadyExistsException ? "it exists already" : e.toString();
-            throw CommandException.of(ExitCode.FAILED, "cannot write " + file, why, "name another file");
+            String why = e instanceof FileAlreadyExistsException ? "the file already exists" : e.toString();
+            throw CommandException.of(ExitCode.FAILED, "cannot write " + file, why, "specify another file");
         }
     }
 }

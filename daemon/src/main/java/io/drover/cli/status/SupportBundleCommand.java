@@ -27,8 +27,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "support-bundle",
         description = {
-            "Writes a zip file with the last incident, the status, the events and the settings. It holds no keys or passwords.",
-            "What cannot be had is listed in missing.txt."
+            "Collects diagnostic data into a zip file."
+                    + " It contains the last incident, the status, the events and the settings, but no"
+                    + " keys or passwords.",
+            "Anything that could not be collected is listed in missing.txt."
         })
 public final class SupportBundleCommand extends BaseCommand {
     private static final int EVENTS_MAX = 10_000;
@@ -39,11 +41,11 @@ public final class SupportBundleCommand extends BaseCommand {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description =
-                    "Add this agent's configuration, and the logs in its data folder and in 'logs' beside the file.")
+            description = "Include this agent configuration file, the logs in the agent's data folder, and the"
+                    + " 'logs' folder next to the file.")
     private @Nullable Path config;
 
-    @Option(names = "--log", paramLabel = "FILE", description = "Add the end of this log. May be repeated.")
+    @Option(names = "--log", paramLabel = "FILE", description = "Include the end of this log file. May be repeated.")
     private List<Path> logs = List.of();
 
     @Mixin

@@ -48,13 +48,17 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "validate",
         description = {
-            "Shows whether each VM would run again if its host died now, and whether each host could be drained. Disturbs nothing.",
-            "Estimates each VM's failover time, and says what would shorten it. That advice does not change the exit code.",
-            "For Hyper-V hosts it also shows whether and when they were rehearsed, and the state of Hyper-V Replica.",
-            "Exit code 1: a protected VM could not fail over, a host could not be drained, a fencing device fails its test, replication is failing or unknown, or no VM would start after a power failure."
+            "Checks that each VM can fail over and that each host can be drained."
+                    + " The check does not affect running VMs.",
+            "Also estimates each VM's failover time, and suggests how to shorten it."
+                    + " Suggestions do not affect the exit code.",
+            "For Hyper-V hosts, also shows the last test failover and the state of Hyper-V Replica.",
+            "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a"
+                    + " fencing device fails its test, replication is failing or unknown, or no VM would"
+                    + " start after a power failure."
         })
 public final class ValidateCommand extends BaseCommand.Client {
-    @Parameters(paramLabel = "VM", description = "Only these VMs, and no hosts.")
+    @Parameters(paramLabel = "VM", description = "Check only these VMs, and skip the host checks.")
     private List<String> names = List.of();
 
     @Override
@@ -80,7 +84,7 @@ public final class ValidateCommand extends BaseCommand.Client {
             throw CommandException.of(
                     ExitCode.FAILED,
                     "the cluster cannot be validated",
-                    "its coordinator is too old",
+                    "the coordinator runs an older version of Drover that does not support validation",
                     "upgrade " + status.getCoordinator());
         }
         List<String> problems = FaultMessages.problems(status)
@@ -184,14 +188,14 @@ public final class ValidateCommand extends BaseCommand.Client {
                     vm.hasFailover() ? answer(outlook, "to " + outlook.getTarget()) : "",
                     vm.hasFailover()
                             ? outlook.getWhy()
-                            : "it is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
+                            : "the VM is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
         }
         Table ofHosts = new Table().column("NODE").column("COULD BE DRAINED").column("WHY NOT");
         hosts.forEach(host -> ofHosts.row(
                 host.getName(), answer(host.getDrain(), "yes"), host.getDrain().getWhy()));
         long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
         List<String> lines = new ArrayList<>();
-        lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would run again if their host died now");
+        lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would fail over if their host failed now");
         for (Table table : List.of(ofVms, ofHosts)) {
             if (!table.isEmpty()) {
                 lines.add("");

@@ -38,25 +38,26 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "add",
         description = {
-            "Makes VMs clustered. A guest that runs is neither paused nor restarted.",
-            "What is not given as an option is taken from the file, whose keys are the names of the options and of the"
-                    + " settings, and the rest from the VM's host.",
-            "Exit code with several VMs: 3 if one was refused. What --all leaves out is no refusal."
+            "Adds VMs to the cluster. A running VM is neither paused nor restarted.",
+            "Options take precedence over the -f file, whose keys are the names of options and"
+                    + " VM settings. All other values are read from the VM's host.",
+            "With several VMs, the exit code is 3 if any VM was refused."
+                    + " VMs that --all skips do not count as refused."
         })
 final class VmAddCommand extends WriteCommand {
     private static final String NAMES_OR_ALL =
-            "give either names or --all; see what the hosts have: drover vm discover";
+            "specify either VM names or --all; to list the VMs on the hosts: drover vm discover";
 
     @Parameters(
             paramLabel = "VM",
             arity = "0..*",
-            description =
-                    "Names or GUIDs of the VMs, or patterns with * and ? for what the hosts have. Default: the file's key 'name'.")
+            description = "Names or GUIDs of the VMs, or patterns with * and ? that match VMs on the hosts."
+                    + " Default: the 'name' key in the -f file.")
     private List<String> names = List.of();
 
     @Option(
             names = "--all",
-            description = "Add every VM that the hosts have, except replicas, copies and roles of a Windows cluster.")
+            description = "Add all VMs on the hosts, except replicas, copies and roles of a Windows failover cluster.")
     private boolean all;
 
     @Mixin
@@ -68,11 +69,11 @@ final class VmAddCommand extends WriteCommand {
     protected ExitCode run(ClusterClient client) {
         List<VmOptions.Described> described = options.describe();
         if (described.size() > 1 && (all || !names.isEmpty())) {
-            throw usage("the file describes " + described.size() + " VMs", "give neither names nor --all");
+            throw usage("the file describes " + described.size() + " VMs", "omit the VM names and --all");
         }
         VmNames given = new VmNames(all ? List.of("*") : names);
         if (all && !(names.isEmpty() && described.get(0).names().isEmpty())) {
-            throw usage("--all takes no names", NAMES_OR_ALL);
+            throw usage("--all cannot be combined with VM names", NAMES_OR_ALL);
         }
 
         List<AddVmRequest> requests = given.hasPattern() ? List.of() : named(described, client);
@@ -97,8 +98,8 @@ final class VmAddCommand extends WriteCommand {
             }
             if (meant.isEmpty()) {
                 throw described.size() == 1
-                        ? usage("no VM is named", NAMES_OR_ALL)
-                        : usage("VM number " + (i + 1) + " of the file has no name", "give each the key 'name'");
+                        ? usage("no VM was specified", NAMES_OR_ALL)
+                        : usage("VM number " + (i + 1) + " of the file has no name", "add the key 'name' to each VM");
             }
             AddVmRequest request = withMachine(entry.request(), client);
             meant.stream().distinct().forEach(name -> requests.add(VmBatch.named(request, name)));
@@ -224,7 +225,7 @@ final class VmAddCommand extends WriteCommand {
     private static String title(AddVmRequest request) {
         VmSpec spec = request.getSpec();
         String size = spec.getMemory() == 0
-                ? " as its host describes it"
+                ? " as configured on its host"
                 : " with " + Quantities.bytes(spec.getMemory()) + " and "
                         + Quantities.count(spec.getCpus(), "processor");
         return "add VM " + spec.getName() + size

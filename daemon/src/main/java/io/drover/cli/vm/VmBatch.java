@@ -87,9 +87,8 @@ final class VmBatch {
                 throw CommandException.of(
                         ExitCode.USAGE,
                         "no VM was added",
-                        "a disk, a MAC address or a hypervisor's identifier belongs to one VM, and several are given "
-                                + part,
-                        "add that VM by itself");
+                        "VMs cannot share a disk, a MAC address or a hypervisor ID, but several VMs specify " + part,
+                        "add that VM separately");
             });
         }
     }
@@ -238,7 +237,7 @@ final class VmBatch {
         outcomes.forEach(each ->
                 table.row(each.name(), each.result().word, each.node(), each.care(), String.join("; ", each.notes())));
         return table.isEmpty()
-                ? List.of("the hosts have no such VM that is not in the cluster")
+                ? List.of("no matching unclustered VM was found on the hosts")
                 : table.lines(command.program().colours());
     }
 

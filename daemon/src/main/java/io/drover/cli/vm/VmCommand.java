@@ -31,7 +31,7 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm}. */
 @Command(
         name = "vm",
-        description = "Lists, discovers, adds, explains, starts, stops, restarts and moves VMs.",
+        description = "Lists, adds, configures, starts, stops and migrates VMs.",
         subcommands = {
             VmCommand.ListVms.class,
             VmCommand.Show.class,
@@ -50,7 +50,7 @@ import picocli.CommandLine.Parameters;
         })
 public final class VmCommand {
     /** {@code drover vm list}. */
-    @Command(name = "list", description = "Lists the VMs.")
+    @Command(name = "list", description = "Lists the clustered VMs.")
     static final class ListVms extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
@@ -63,7 +63,7 @@ public final class VmCommand {
     }
 
     /** {@code drover vm show}. */
-    @Command(name = "show", description = "Shows one VM with its last move and its failures.")
+    @Command(name = "show", description = "Shows one VM with its last migration and its failures.")
     static final class Show extends BaseCommand.Client {
         @Parameters(paramLabel = "VM", description = "Name of the VM.")
         private String name = "";
@@ -85,13 +85,13 @@ public final class VmCommand {
     }
 
     /** {@code drover vm remove}. */
-    @Command(name = "remove", description = "Removes a VM from the cluster. The guest itself is left as it is.")
+    @Command(name = "remove", description = "Removes a VM from the cluster. The VM is not stopped or deleted.")
     static final class Remove extends VmsCommand {
         @Override
         protected ExitCode run(ClusterClient client, String name) {
             return carryOutAtOnce(
                     client,
-                    "remove VM " + name + " from the cluster; the guest itself is left as it is",
+                    "remove VM " + name + " from the cluster; the VM is not stopped or deleted",
                     (stub, context) -> stub.removeVm(RemoveVmRequest.newBuilder()
                             .setContext(context)
                             .setVm(name)
@@ -103,7 +103,7 @@ public final class VmCommand {
     /** {@code drover vm start}. */
     @Command(name = "start", description = "Starts a VM.")
     static final class Start extends VmsCommand {
-        @Option(names = "--wait", description = "Show progress until the VM runs.")
+        @Option(names = "--wait", description = "Show progress until the VM is running.")
         private boolean wait;
 
         @Override
@@ -124,7 +124,7 @@ public final class VmCommand {
     static final class Stop extends VmsCommand {
         @Option(
                 names = "--off",
-                description = "Turn it off at once instead of asking the guest to shut down. Discards a saved state.")
+                description = "Turn the VM off immediately, without a guest shutdown. Any saved state is discarded.")
         private boolean off;
 
         @Option(names = "--wait", description = "Show progress until the VM is off.")
@@ -132,7 +132,8 @@ public final class VmCommand {
 
         @Override
         protected ExitCode run(ClusterClient client, String name) {
-            String title = off ? "turn VM " + name + " off at once" : "ask the guest of VM " + name + " to shut down";
+            String title =
+                    off ? "turn VM " + name + " off immediately" : "ask the guest of VM " + name + " to shut down";
             return carryOutOperation(
                     client,
                     title,
@@ -153,7 +154,7 @@ public final class VmCommand {
                 "The cluster finishes the restart even if this command is interrupted. A guest that does not shut down in time is turned off."
             })
     static final class Restart extends VmsCommand {
-        @Option(names = "--wait", description = "Show progress until the VM runs again.")
+        @Option(names = "--wait", description = "Show progress until the VM is running again.")
         private boolean wait;
 
         @Override
@@ -174,13 +175,18 @@ public final class VmCommand {
             name = "migrate",
             aliases = "move",
             description = {
-                "Moves a running VM to another node, by live migration by default. 'vm move' is the same.",
-                "The VMs that an enforced rule keeps together with it move too.",
-                "With --with-storage or --disk its files move: with it, or alone if no --to is given.",
-                "With --dry-run the hosts are asked what stands in the way of a live move; nothing is" + " moved."
+                "Moves a running VM to another host, by live migration unless you specify --type."
+                        + " 'vm move' is an alias.",
+                "VMs that share an enforced affinity rule with this VM move with it.",
+                "--with-storage and --disk also move the VM's files."
+                        + " Without --to, they move only the files (storage migration).",
+                "--dry-run asks the hosts whether anything would block a live migration, and moves nothing."
             })
     static final class Migrate extends VmsCommand {
-        @Option(names = "--to", paramLabel = "NODE", description = "The target. Default: wherever it fits best.")
+        @Option(
+                names = "--to",
+                paramLabel = "NODE",
+                description = "The destination host. Default: the best available host.")
         private String target = "";
 
         @Option(
@@ -188,10 +194,11 @@ public final class VmCommand {
                 paramLabel = "TYPE",
                 converter = Choices.MoveType.class,
                 completionCandidates = Choices.MoveTypes.class,
-                description = "live: it keeps running; restart: shut down here and started there; quick: saved here and"
-                        + " restored there, memory and all (shut down and started on QEMU, where a saved VM cannot"
-                        + " leave its host); auto: the hosts are asked, and it moves live unless they object, else"
-                        + " as --otherwise says. Default: live.")
+                description = "live: the VM keeps running. quick: the VM is saved, and restored on the destination"
+                        + " (on QEMU, it is restarted instead)."
+                        + " restart: the VM is shut down, and started on the destination."
+                        + " auto: live migration if the hosts' compatibility check passes, or else the type in"
+                        + " --otherwise. Default: live.")
         private MoveKind type = MoveKind.MOVE_KIND_LIVE;
 
         @Option(
@@ -199,21 +206,22 @@ public final class VmCommand {
                 paramLabel = "TYPE",
                 converter = Choices.OtherwiseType.class,
                 completionCandidates = Choices.OtherwiseTypes.class,
-                description =
-                        "With --type auto, how to move a VM that cannot migrate live: quick or restart. Default: leave it.")
+                description = "With --type auto: how to move a VM that cannot be live migrated, quick or restart."
+                        + " Default: do not move the VM.")
         private MoveKind otherwise = MoveKind.MOVE_KIND_UNSPECIFIED;
 
         @Option(
                 names = "--with-storage",
                 paramLabel = "PATH",
-                description = "Folder, as the hosts see it, to which its configuration and its disks move.")
+                description = "The destination folder for the VM configuration and disks, as a path on the hosts.")
         private String folder = "";
 
         @Option(
                 names = "--disk",
                 paramLabel = "DISK=PATH",
                 converter = Choices.DiskPlaceOption.class,
-                description = "New path of one disk, which is named by its path or by its file's name. Repeatable.")
+                description =
+                        "The new path for one disk. DISK is the disk's current path or file name. May be repeated.")
         private List<DiskPlace> disks = new ArrayList<>();
 
         @Option(names = "--wait", description = "Show progress until the VM has moved.")
@@ -224,7 +232,7 @@ public final class VmCommand {
             if (otherwise != MoveKind.MOVE_KIND_UNSPECIFIED && type != Choices.AUTO) {
                 throw CommandException.of(
                         ExitCode.USAGE,
-                        "VM '" + name + "' is not migrated",
+                        "VM '" + name + "' was not migrated",
                         "--otherwise applies only to --type auto",
                         "add --type auto, or omit --otherwise");
             }
@@ -247,13 +255,13 @@ public final class VmCommand {
     }
 
     /** {@code drover vm cancel}. */
-    @Command(name = "cancel", description = "Cancels the move of a VM that is under way; the VM stays where it is.")
+    @Command(name = "cancel", description = "Cancels a VM's migration. The VM stays on its current host.")
     static final class Cancel extends VmsCommand {
         @Override
         protected ExitCode run(ClusterClient client, String name) {
             return carryOutOperation(
                     client,
-                    "cancel the move of VM " + name,
+                    "cancel the migration of VM " + name,
                     false,
                     (stub, context) -> stub.cancelVm(CancelVmRequest.newBuilder()
                             .setContext(context)

@@ -25,9 +25,10 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "console",
         description = {
-            "Connects to the serial port of a QEMU guest. Ctrl-] leaves.",
+            "Connects to the serial port of a QEMU guest. Press Ctrl-] to disconnect.",
             "Run it on the VM's host, as root or under the agent's account.",
-            "Piped input is typed in, and the answer is printed until the guest is silent for two seconds."
+            "Piped input is sent to the guest. The command then prints the guest's output, and"
+                    + " exits after two seconds without output."
         })
 final class VmConsoleCommand extends BaseCommand.Client {
     @Parameters(paramLabel = "VM", description = "Name of the VM.")
@@ -36,7 +37,8 @@ final class VmConsoleCommand extends BaseCommand.Client {
     @Option(
             names = "--config",
             paramLabel = "FILE",
-            description = "The agent's configuration. Default: that of this host, or of the local cluster.")
+            description = "The agent's configuration file. Default: the configuration of this host, or of"
+                    + " the local cluster.")
     private @Nullable Path config;
 
     @Override
@@ -51,7 +53,7 @@ final class VmConsoleCommand extends BaseCommand.Client {
         if (isTerminal) {
             program()
                     .note("connected to " + vm.getName() + " on " + vm.getNode()
-                            + "; Enter shows a prompt, Ctrl-] leaves");
+                            + "; press Enter for a prompt, or Ctrl-] to disconnect");
         }
         if (!console.attach(isTerminal)) {
             program().note("\n" + vm.getName() + " has stopped, or has moved to another host");
@@ -73,12 +75,12 @@ final class VmConsoleCommand extends BaseCommand.Client {
     private static CommandException notHere(VmStatus vm) {
         String what = "VM '" + vm.getName() + "' has no console on this host";
         return vm.getState() == VmState.VM_STATE_OFF || vm.getNode().isEmpty()
-                ? CommandException.of(ExitCode.REFUSED, what, "it does not run", "start it first")
+                ? CommandException.of(ExitCode.REFUSED, what, "the VM is not running", "start the VM first")
                 : CommandException.of(
                         ExitCode.REFUSED,
                         what,
-                        "no QEMU of it was found here; it is on " + vm.getNode(),
-                        "run this on that host as root, if need be with --config FILE",
+                        "no QEMU process for the VM was found here; the VM is on " + vm.getNode(),
+                        "run this command on that host as root, with --config FILE if necessary",
                         "for a Hyper-V guest, use vmconnect");
     }
 }

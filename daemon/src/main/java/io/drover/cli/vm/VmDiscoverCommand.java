@@ -20,11 +20,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "discover",
         description = {
-            "Lists every VM that the hosts have, clustered or not, and who manages it.",
-            "Exit code 1: a host did not answer, so its VMs are missing."
+            "Lists all VMs on the hosts, including unclustered VMs, and shows what manages each.",
+            "Exit code 1: a host was unresponsive, so its VMs are not listed."
         })
 final class VmDiscoverCommand extends BaseCommand.Client {
-    @Option(names = "--node", paramLabel = "NODE", description = "Only this node's VMs.")
+    @Option(names = "--node", paramLabel = "NODE", description = "List only the VMs on this node.")
     private String node = "";
 
     @Option(names = "--long", description = "Also show disks, switches, devices and addresses.")
@@ -48,7 +48,7 @@ final class VmDiscoverCommand extends BaseCommand.Client {
         // Only the coordinator can answer, so this waits for one as a change does.
         DiscoverVmsResponse found = client.write(stub -> stub.discoverVms(request), WriteCommand.WITH_HOSTS);
         new TreeMap<>(found.getSilentNodesMap())
-                .forEach((silent, why) -> program.warn("the VMs of " + silent + " are missing: " + why));
+                .forEach((silent, why) -> program.warn("the VMs of " + silent + " are not listed: " + why));
         return found;
     }
 }

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm explain}. */
 @Command(
         name = "explain",
-        description = "Explains why a VM is where it is or what it waits for, and which nodes could have it.")
+        description = "Explains why a VM is on its current host or what it is waiting for, and which"
+                + " hosts could run it.")
 final class VmExplainCommand extends BaseCommand.Client {
     @Parameters(paramLabel = "VM", description = "Name of the VM.")
     private String name = "";

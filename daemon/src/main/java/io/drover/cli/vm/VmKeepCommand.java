@@ -13,8 +13,9 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "keep",
         description = {
-            "Chooses between a VM and a restored copy or replica that has taken its place.",
-            "The other copy is neither turned off nor deleted. Turn it off first."
+            "Resolves a conflicting copy: selects whether the cluster manages the original VM,"
+                    + " or the restored copy or replica that runs in its place.",
+            "Turn off the unwanted copy first. This command does not turn it off or delete it."
         })
 final class VmKeepCommand extends WriteCommand {
     @Parameters(paramLabel = "VM", description = "Name of the VM.")

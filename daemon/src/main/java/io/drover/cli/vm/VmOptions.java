@@ -42,48 +42,49 @@ final class VmOptions {
     @Option(
             names = "-f",
             paramLabel = "FILE",
-            description =
-                    "File with options and settings: YAML, with a document or a list item for each VM, or CSV, with a row for each.")
+            description = "A file with options and settings. Use YAML with one document or list item per VM,"
+                    + " or CSV with one row per VM.")
     private @Nullable Path file;
 
     @Option(
             names = "--memory",
             paramLabel = "SIZE",
-            description = "Memory, such as 4GiB; at least 1MiB. Default: what its host says.")
+            description = "The VM's memory, such as 4GiB; at least 1MiB. Default: as configured on the host.")
     private String memory = "";
 
     @Option(
             names = "--care",
-            paramLabel = "DEGREE",
-            description = "watched, moved or protected. Default: protected if it can fail over, else moved.")
+            paramLabel = "LEVEL",
+            description = "The protection level: watched (monitor only), moved (migration only) or protected"
+                    + " (highly available). Default: protected if the VM can fail over, otherwise moved.")
     private String care = "";
 
     @Option(
             names = "--take-over",
-            description = "Take a role out of its Windows failover cluster, with its priority, owners and"
-                    + " anti-affinity. The guest runs on.")
+            description = "Adopt a role from a Windows failover cluster, with its priority, owners and"
+                    + " anti-affinity. The VM keeps running.")
     private boolean takeOver;
 
-    @Option(names = "--cpus", paramLabel = "N", description = "The setting cpus.")
+    @Option(names = "--cpus", paramLabel = "N", description = "The number of virtual processors.")
     private String cpus = "";
 
     @Option(
             names = "--disk",
             paramLabel = "PATH[:FORMAT]",
             converter = Choices.DiskOption.class,
-            description = "A disk as the hosts see it, raw, qcow2 or vhdx; may be repeated.")
+            description = "A disk's path on the hosts, and optionally its format: raw, qcow2 or vhdx. May be repeated.")
     private List<Disk> disks = List.of();
 
     @Option(
             names = "--network",
             paramLabel = "SWITCH",
-            description = "A virtual switch, on QEMU a Linux bridge; may be repeated.")
+            description = "A virtual switch, or a Linux bridge for QEMU. May be repeated.")
     private List<String> networks = List.of();
 
     @Option(
             names = "--mac",
             paramLabel = "ADDRESS",
-            description = "QEMU: the MAC address for each --network, in their order. Default: a new one.")
+            description = "QEMU: the MAC address for each --network, in the same order. Default: a generated address.")
     private List<String> macAddresses = List.of();
 
     @Option(
@@ -95,7 +96,8 @@ final class VmOptions {
     @Option(
             names = "--processor",
             paramLabel = "MODEL",
-            description = "QEMU: a processor model that all its hosts have. Default: Nehalem, which is x86-64-v2.")
+            description = "QEMU: a processor model that all possible owners support."
+                    + " Default: Nehalem, which is x86-64-v2.")
     private String processor = "";
 
     @Option(names = "--firmware", paramLabel = "KIND", description = "QEMU: bios or uefi. Default: bios.")
@@ -107,10 +109,16 @@ final class VmOptions {
             description = "QEMU: virtio, or ide for a guest without virtio drivers. Default: virtio.")
     private String diskBus = "";
 
-    @Option(names = "--priority", paramLabel = "PRIORITY", description = "The setting priority.")
+    @Option(
+            names = "--priority",
+            paramLabel = "PRIORITY",
+            description = "The priority for starting and migrating the VM: high, medium, low or no-auto-start.")
     private String priority = "";
 
-    @Option(names = "--preferred", paramLabel = "NODE", description = "A preferred owner, best first; may be repeated.")
+    @Option(
+            names = "--preferred",
+            paramLabel = "NODE",
+            description = "A preferred owner. May be repeated, in order of preference.")
     private List<String> preferred = List.of();
 
     @Option(
@@ -125,34 +133,42 @@ final class VmOptions {
     @Option(names = "--hypervisor-id", paramLabel = "ID", description = "The VM's GUID in Hyper-V.")
     private String hypervisorId = "";
 
-    @Option(names = "--failback", paramLabel = "MODE", description = "The setting failback.")
+    @Option(
+            names = "--failback",
+            paramLabel = "MODE",
+            description = "Whether the VM moves back to a host that returns to service: immediate, policy or none.")
     private String failback = "";
 
     @Option(
             names = "--node",
             paramLabel = "NODE",
-            description = "Where to start it; with --all, whose VMs to add. Default: wherever it fits best.")
+            description = "The host to start the VM on. Default: the best available host."
+                    + " With --all: add only the VMs on this host.")
     private String node = "";
 
     @Option(
             names = "--state",
             paramLabel = "STATE",
             converter = Choices.State.class,
-            description = "running or off. Default: as it is; running with --memory.")
+            description = "The desired state: running or off. Default: the VM's current state, or running if"
+                    + " you specify --memory.")
     private @Nullable DesiredState state;
 
     @Option(
             names = "--confirmed-off",
             description = {
-                "You have made sure that no host runs it.",
-                "Only asked for while a host that may run it does not answer. Needs --reason."
+                "Confirm that the VM is not running on any host.",
+                "This is needed only while a host that might be running the VM is unresponsive." + " Requires --reason."
             })
     private boolean confirmedOff;
 
-    @Option(names = "--max-restarts", paramLabel = "N", description = "The setting maxRestarts.")
+    @Option(
+            names = "--max-restarts",
+            paramLabel = "N",
+            description = "The maximum number of restarts on the same host within failover.restartWindow.")
     private String maxRestarts = "";
 
-    @Option(names = "--no-live", description = "It cannot move without being stopped.")
+    @Option(names = "--no-live", description = "Mark the VM as unable to live migrate.")
     private boolean noLive;
 
     @Option(

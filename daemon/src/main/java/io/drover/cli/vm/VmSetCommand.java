@@ -22,14 +22,14 @@ import picocli.CommandLine.Parameters;
 /** {@code drover vm set}. */
 @Command(
         name = "set",
-        description =
-                "Changes the settings of VMs: for each VM all of them, or none. An empty value, 'NAME=', stands for the default.",
+        description = "Changes the settings of VMs. If one value is rejected for a VM, none of that VM's"
+                + " settings are changed. An empty value, 'NAME=', restores the default.",
         modelTransformer = VmSetCommand.Help.class)
 final class VmSetCommand extends WriteCommand {
     @Parameters(
             index = "0",
             paramLabel = "VM",
-            description = "Name of the VM, or a pattern with * and ?. More may follow before the settings.")
+            description = "Name of the VM, or a pattern with * and ?. You can list several before the settings.")
     private String name = "";
 
     @Parameters(

@@ -23,8 +23,8 @@ class InheritanceTest {
     void whatNamesTheOldNodeIsToldWithItsRemedy() {
         assertThat(Inheritance.leftOut("hv1", "hv4", RACKS, VMS))
                 .containsExactly(
-                        "rack left still names hv1; give hv4 its place with: drover rack set",
-                        "VM sql still names hv1; once hv4 has joined: drover vm set sql possibleOwners=hv4,hv2");
+                        "rack left still refers to hv1; replace it with hv4 by running: drover rack set",
+                        "VM sql still refers to hv1; once hv4 has joined: drover vm set sql possibleOwners=hv4,hv2");
     }
 
     @Test

@@ -24,7 +24,7 @@ class MaintenanceViewTest {
 
         assertThat(String.join("\n", view.lines(false)))
                 .containsPattern("hv1 +2030-01-12 03:30")
-                .containsPattern("hv2 +not on record +dismissed: it was down");
+                .containsPattern("hv2 +not recorded +dismissed: it was down");
         assertThat(view.tree().at("/hostUpdates/0/updatedAt").asText()).isEqualTo(at.toString());
     }
 }
