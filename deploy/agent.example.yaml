@@ -241,7 +241,7 @@ builtInProbes: true
 ##  windowsEventLog: false
 
 # Linux only: a hardware watchdog, which resets this host if the watchdog process hangs. For setup and the allowed
-# timeout, see docs/install.md. Default: none
+# timeout, see docs/reference/installation.md. Default: none
 # watchdog:
 #   # The watchdog device. Default: /dev/watchdog
 #   device: /dev/watchdog

@@ -97,7 +97,7 @@ final class Command implements AutoCloseable {
             throw new AssertionError(
                     "drover " + line + " did not end within " + LIMIT + "\n" + text(out) + text(err), e);
         } catch (ExecutionException e) {
-            throw new AssertionError("drover " + line + " broke\n" + text(out) + text(err), e);
+            throw new AssertionError("drover " + line + " failed with an internal error\n" + text(out) + text(err), e);
         } catch (InterruptedException e) {
             thread.interrupt();
             Thread.currentThread().interrupt();
