@@ -232,7 +232,7 @@ public final class ClusterServiceServer implements BindableService {
             MaintenanceRecord run = config.getMaintenance();
             if (run.getPendingCount() == 0) {
                 throw new RequestException(
-                        RequestError.of(ErrorKind.REFUSED, "nothing was changed", "no maintenance run is under way"));
+                        RequestError.of(ErrorKind.REFUSED, "nothing was changed", "no rolling update is in progress"));
             }
             Interruption interruption = how.apply(run);
             SetMaintenanceRequest request = SetMaintenanceRequest.newBuilder()

@@ -50,9 +50,8 @@ public final class Forwarding {
                 out.onError(ProblemTrailer.toStatus(e));
             }
         } else if (isForwarded() || coordinator.isEmpty()) {
-            out.onError(
-                    noCoordinator(
-                            "no node coordinates the cluster: one is being elected, or the coordination service has no quorum"));
+            out.onError(noCoordinator(
+                    "the cluster has no coordinator: an election is in progress, or ZooKeeper has no quorum"));
         } else {
             CallOptions options =
                     limit.map(CallOptions.DEFAULT::withDeadlineAfter).orElse(CallOptions.DEFAULT);

@@ -408,7 +408,7 @@ public final class RequestCodec {
 
     static Instant moment(String what, Timestamp time) {
         if (!Times.isValid(time)) {
-            throw new IllegalArgumentException(what + ": it is no time (expected: one before the year 10000)");
+            throw new IllegalArgumentException(what + ": it is not a valid time (expected: one before the year 10000)");
         }
         return Times.fromProto(time);
     }

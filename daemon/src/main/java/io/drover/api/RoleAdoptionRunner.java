@@ -32,8 +32,9 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Takes one role over from a Windows failover cluster. Its policies are stored first, because they go with the role.
- * Until the role is gone, the VM is only watched, so it never has two managers, wherever this breaks off.
+ * Adopts one role from a Windows failover cluster. The role's policies are stored first, because removing the role
+ * deletes them. The VM is only monitored until the role is gone, so it never has two managers, even if the adoption
+ * is interrupted.
  */
 final class RoleAdoptionRunner {
     private final ClusterAccess cluster;
@@ -128,7 +129,7 @@ final class RoleAdoptionRunner {
     private RequestException staysRole(String why, String remedy) {
         return new RequestException(RequestError.of(
                 ErrorKind.FAILED,
-                "VM '" + vm.id() + "' is added, and is only watched as long as it is a role",
+                "VM '" + vm.id() + "' is added, but is only monitored while it is still a role of the Windows cluster",
                 why,
                 remedy));
     }
@@ -151,7 +152,8 @@ final class RoleAdoptionRunner {
                                 "run on " + vm.traits().host() + ": Remove-ClusterGroup -Name '"
                                         + role.replace("'", "''") + "' -RemoveResources");
                     }
-                    return notes.add("its role is removed from the Windows cluster; Drover takes over within seconds");
+                    return notes.add(
+                            "its role is removed from the Windows cluster; Drover adopts the VM within seconds");
                 });
     }
 }

@@ -97,14 +97,14 @@ public final class StateWatch {
                 .filter(heard -> state == NodeState.ISOLATED)
                 .map(heard -> Duration.between(heard.at(), view.now()));
         String why = switch (state) {
-            case UP -> "reports and takes VMs";
-            case PAUSED -> "takes no VMs until it is resumed";
+            case UP -> "is reachable and accepts VMs";
+            case PAUSED -> "is in maintenance mode, and accepts no VMs until it is resumed";
             case JOINING -> node.report().isPresent() ? "holds no lease" : "has not reported yet";
             case ISOLATED ->
                 silence.map(time -> "no report for " + time.toSeconds() + " s; its VMs are left alone")
                         .orElse("no report; its VMs are left alone");
-            case QUARANTINED -> "was lost too often";
-            case DOWN -> "runs no protected VMs";
+            case QUARANTINED -> "has failed too often";
+            case DOWN -> "runs no highly available VMs";
         };
         EventKind kind = state == NodeState.ISOLATED ? EventKind.NODE_ISOLATED : EventKind.NODE_STATE_CHANGED;
         Reason reason =
@@ -115,7 +115,7 @@ public final class StateWatch {
     private static Reason changed(NodeView node, HealthLevel health, String before, ClusterView view) {
         Severity severity = health == HealthLevel.HEALTHY ? Severity.INFO : Severity.WARNING;
         String evidence = HostHealth.worst(node, view)
-                .map(probe -> " (probe " + probe.name() + ": " + probe.evidence() + ")")
+                .map(probe -> " (health check " + probe.name() + ": " + probe.evidence() + ")")
                 .orElse("");
         return Reason.of(
                 severity, EventKind.HEALTH, node.id(), words(before) + " -> " + words(health.name()) + evidence);

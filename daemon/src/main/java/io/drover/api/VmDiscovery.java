@@ -106,7 +106,7 @@ final class VmDiscovery {
         Status status = Status.fromThrowable(failure);
         return switch (status.getCode()) {
             case FAILED_PRECONDITION -> String.valueOf(status.getDescription());
-            case UNIMPLEMENTED, PERMISSION_DENIED -> "its agent is too old to say";
+            case UNIMPLEMENTED, PERMISSION_DENIED -> "its agent is too old to list its VMs";
             default -> "its agent does not answer";
         };
     }

@@ -149,7 +149,7 @@ final class VmMoves {
                                 "; ",
                                 objections.stream().map(Objection::getText).toList()),
                 objections.get(0).getRemedy(),
-                "or say how it may move instead: --otherwise restart"));
+                "or allow a restart instead: --otherwise restart"));
     }
 
     /** Uses the operator's fallback kind of move, and notes in the plan why it is not live. */

@@ -92,7 +92,8 @@ final class AgentReader {
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         PageConfig page = root.section("page").map(new PageReader(folder)::read).orElse(PageConfig.DEFAULTS);
         if (root.has("page") && tls.isEmpty()) {
-            root.reject("page", "an open node has neither logins nor a certificate", "the section tls as well");
+            root.reject(
+                    "page", "an unauthenticated node has neither logins nor a certificate", "the section tls as well");
         }
         Optional<NotificationConfig> notifications =
                 root.section("notifications").map(section -> new NotificationReader(folder).read(section));
@@ -187,7 +188,7 @@ final class AgentReader {
         for (String key : KEYS_OF_HOSTS) {
             // If the role is unknown, so are its valid keys.
             if (root.has(key) && role.isPresent()) {
-                root.reject(key, "a witness runs no VMs and fences nobody", "no such key, or role: node");
+                root.reject(key, "a witness runs no VMs and uses no fencing devices", "no such key, or role: node");
             }
         }
         return new Host(new HypervisorConfig.Absent(), 0, FencingReader.NONE, Optional.empty());

@@ -134,7 +134,9 @@ final class FencingReader {
         Identity identity = new Identity(section.optional("uuid", SYSTEM_UUID), section.optional("serial", LINE));
         if (!section.has("uuid") && !section.has("serial")) {
             section.reject(
-                    "uuid", "missing, and so is serial", "at least one of them: the wrong system must not be hit");
+                    "uuid",
+                    "missing, and so is serial",
+                    "at least one of them, so that Drover cannot power off the wrong server");
         }
         return identity;
     }

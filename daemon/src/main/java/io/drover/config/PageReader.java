@@ -66,7 +66,7 @@ final class PageReader {
                         AccessRole.OPERATOR, section.oneOrMore("operators", GROUP),
                         AccessRole.VIEWER, section.oneOrMore("viewers", GROUP)));
         if (domain.groups().values().stream().allMatch(List::isEmpty)) {
-            section.reject("gives nobody a role", "a group under administrators, operators or viewers");
+            section.reject("assigns no role to any group", "a group under administrators, operators or viewers");
         }
         section.finish();
         return domain;

@@ -64,7 +64,7 @@ public record ValueKind<T>(
 
     /** A percentage from 0% to 100%, as 0 to 1. */
     static final ValueKind<Double> SHARE =
-            new ValueKind<>("a share from 0% to 100%, such as 10%", 0.0, ValueKind::share);
+            new ValueKind<>("a percentage from 0% to 100%, such as 10%", 0.0, ValueKind::share);
 
     /** Creates a kind whose values have one meaning. */
     public ValueKind(String expected, T standIn, Function<String, T> reader) {
@@ -154,7 +154,7 @@ public record ValueKind<T>(
 
     private static double share(String text) {
         if (!text.matches("\\d{1,3}([.,]\\d{1,6})?\\h?%")) {
-            throw new IllegalArgumentException("'" + text + "' is not a share");
+            throw new IllegalArgumentException("'" + text + "' is not a percentage");
         }
         double percent = Double.parseDouble(text.replaceAll("\\h?%", "").replace(',', '.'));
         checkRange(percent <= 100, text);

@@ -26,7 +26,7 @@ public final class WinRmAddress {
             throw new IllegalArgumentException("'" + given + "' is not a WinRM address");
         }
         if (isPlain && (!isBasic || !isOwn(read.getHost()))) {
-            throw new IllegalArgumentException("'" + given + "' is not protected");
+            throw new IllegalArgumentException("'" + given + "' is not encrypted");
         }
         int port = read.getPort() < 0 ? HTTPS_PORT : read.getPort();
         return URI.create(read.getScheme() + "://" + read.getHost() + ":" + port + "/wsman");

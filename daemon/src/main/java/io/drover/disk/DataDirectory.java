@@ -199,7 +199,7 @@ public final class DataDirectory implements AutoCloseable {
                         Severity.WARNING,
                         EventKind.NODE,
                         node,
-                        "goes on as " + node + " of cluster " + identity.cluster()
+                        "keeps running as " + node + " of cluster " + identity.cluster()
                                 + ", whose data folder and VMs this host"
                                 + " has, though its configuration says " + name + "; to rename it: drover node drain "
                                 + node + " --wait, stop its agent, drover node remove " + node + ", "

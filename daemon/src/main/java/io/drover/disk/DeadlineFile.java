@@ -71,7 +71,7 @@ public final class DeadlineFile {
      */
     public static GuardPage existing(Path file, Optional<BootMark> kernels) throws IOException {
         if (!Files.exists(file) || Files.size(file) < GuardPage.BYTES) {
-            throw new IOException(file + ": not there; the agent makes it before it starts the guard");
+            throw new IOException(file + ": not there; the agent makes it before it starts the watchdog process");
         }
         GuardPage page = map(file);
         if (page.boot() == 0 || kernels.filter(boot -> !isOf(boot, page)).isPresent()) {

@@ -30,6 +30,7 @@ public record GuardMemory(Path folder, boolean hasMoved) {
     private static final Logger LOG = LoggerFactory.getLogger(GuardMemory.class);
     private static final Path IN_MEMORY = Path.of("/dev/shm");
     private static final String DEADLINES = "deadlines";
+    // Part of the file format: other versions match this text.
     private static final String MOVED_TO = "the guard's page is in ";
 
     /** A guard that has polled within this time is alive. */
@@ -143,7 +144,7 @@ public record GuardMemory(Path folder, boolean hasMoved) {
             }
             return true;
         } catch (IOException | UnsupportedOperationException e) {
-            LOG.warn("the guard depends on the disk of the data folder: {}", e.toString());
+            LOG.warn("the watchdog process depends on the disk of the data folder: {}", e.toString());
             return false;
         }
     }

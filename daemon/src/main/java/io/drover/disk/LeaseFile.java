@@ -38,7 +38,9 @@ public final class LeaseFile {
         try {
             return file.read().map(this::kept).orElse(Disk.LeaseRecord.NOTHING);
         } catch (IOException | IllegalArgumentException e) {
-            LOG.warn("lease: what was kept cannot be read; it is read again from the records: {}", e.getMessage());
+            LOG.warn(
+                    "lease: the saved settings cannot be read; they are read again from the cluster database: {}",
+                    e.getMessage());
             return Disk.LeaseRecord.NOTHING;
         }
     }

@@ -122,7 +122,7 @@ public final class NodeDisk implements Disk, AutoCloseable {
             return Optional.empty();
         }
         var unused = write(this::writeGuests);
-        return Optional.of("cannot tell its guard which VMs are protected");
+        return Optional.of("cannot tell its watchdog process which VMs are highly available");
     }
 
     /** Waits for pending writes to finish, up to a timeout. */

@@ -120,8 +120,8 @@ final class NodeDevices implements AutoCloseable {
                 return reading;
             }
             List<String> why = refused.isEmpty()
-                    ? List.of(
-                            "level " + number + " took the order and is not off after " + offTimeout.toMillis() + " ms")
+                    ? List.of("level " + number + " accepted the power-off command, but the host is not off after "
+                            + offTimeout.toMillis() + " ms")
                     : failures(refused);
             LOG.warn("fencing {}: level {} failed: {}; {}", node, number, String.join("; ", why), reading.words());
             failures.addAll(why);
@@ -207,7 +207,7 @@ final class NodeDevices implements AutoCloseable {
     private PowerReading inTurn(Turn turn) {
         try {
             if (!orders.tryLock(longest().toMillis(), TimeUnit.MILLISECONDS)) {
-                return PowerReading.unknown("another order to the devices of " + node + " is under way");
+                return PowerReading.unknown("another command to the fencing devices of " + node + " is in progress");
             }
             try {
                 return turn.take();

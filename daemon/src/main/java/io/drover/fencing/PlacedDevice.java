@@ -93,7 +93,7 @@ final class PlacedDevice implements AutoCloseable {
                                     throw new FencingException(CLOSED);
                                 }
                                 if (deadline.isPassed()) {
-                                    throw new FencingException("it is still busy with what it was asked before");
+                                    throw new FencingException("it is still busy with an earlier request");
                                 }
                                 return request.apply(deadline);
                             },

@@ -87,7 +87,7 @@ final class CommandCheck implements Check {
                 drain(pipe, output);
                 return;
             } catch (IOException e) {
-                LOG.debug("output of a probe's command, attempt {}: {}", attempt, e.toString());
+                LOG.debug("output of a health check's command, attempt {}: {}", attempt, e.toString());
                 LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(1));
             }
         }

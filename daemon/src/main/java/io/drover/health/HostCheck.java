@@ -26,7 +26,7 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
                     .sorted(Comparator.comparing(HostFinding::level).reversed())
                     .toList();
         } catch (RuntimeException e) {
-            return new Observation(unanswered(), "the host does not tell: " + Evidence.of(e));
+            return new Observation(unanswered(), "the host cannot be queried: " + Evidence.of(e));
         }
         HealthLevel worst = findings.stream().map(HostFinding::level).reduce(HealthLevel.HEALTHY, HealthLevel::worse);
         boolean isFault = side.aspect().isOfHardware() && worst.compareTo(HealthLevel.CRITICAL) >= 0;
@@ -50,8 +50,8 @@ record HostCheck(HostAnswer host, ProbeConfig.Check.Host side) implements Check 
             case GUESTS -> "the cluster's VMs reach their storage";
             case HARDWARE -> "the system has recorded no hardware fault";
             case DISKS -> "the system has recorded no fault of a disk";
-            case PRESSURE -> "programs do not wait for memory";
-            case REDFISH -> "the controller finds all parts well";
+            case PRESSURE -> "the host is not under memory pressure";
+            case REDFISH -> "the BMC reports all components as healthy";
         };
     }
 }

@@ -153,7 +153,12 @@ final class ProbeSchedule {
             try {
                 listener.changed(before, after);
             } catch (RuntimeException e) {
-                LOG.error("probe {}: {} -> {} could not be reported", before.name(), before.level(), after.level(), e);
+                LOG.error(
+                        "health check {}: {} -> {} could not be reported",
+                        before.name(),
+                        before.level(),
+                        after.level(),
+                        e);
             }
         }
     }
@@ -176,9 +181,9 @@ final class ProbeSchedule {
                 observation = check.run();
             } catch (InterruptedException e) {
                 // Timed out, or the probes are closing. leave() clears the flag for this thread's next check.
-                LOG.debug("probe {}: check interrupted", config.name());
+                LOG.debug("health check {}: check interrupted", config.name());
             } catch (RuntimeException e) {
-                LOG.debug("probe {}: check failed", config.name(), e);
+                LOG.debug("health check {}: check failed", config.name(), e);
                 observation = new Observation(check.unanswered(), "the check failed: " + Evidence.of(e));
             } finally {
                 leave();

@@ -102,7 +102,7 @@ public final class Probes implements AutoCloseable {
         workers.shutdownNow();
         try {
             if (!workers.awaitTermination(CLOSE_SECONDS, TimeUnit.SECONDS)) {
-                LOG.warn("health probes: {} checks still hang and are left behind", workers.getActiveCount());
+                LOG.warn("health checks: {} checks still hang and are left behind", workers.getActiveCount());
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();

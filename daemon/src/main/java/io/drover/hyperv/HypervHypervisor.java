@@ -124,7 +124,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         return of(config, FailoverParts.of(new Mounts(config.mounts()), Optional.empty()));
     }
 
-    /** The same, with what an agent has for takeovers. */
+    /** The same, with what an agent has for failovers. */
     public static HypervHypervisor of(HypervisorConfig.Hyperv config, FailoverParts parts) {
         return of(config, parts, exchange -> {});
     }
@@ -181,7 +181,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 FailoverParts.of(Mounts.NONE, Optional.empty()));
     }
 
-    /** The same, with file servers and with what takeovers need. */
+    /** The same, with file servers and with what failovers need. */
     public HypervHypervisor(
             CimSession session,
             List<String> folders,
@@ -458,7 +458,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         if (state == GuestState.SAVED && expected.isExpected(vm.id())) {
             // The VM arrived between the poll and the start. It has not failed and is restored after the next poll.
             throw ExpectedRegistrations.locked(
-                    "cannot start VM '" + vm.id() + "' yet: its registration has just come, and it is saved");
+                    "cannot start VM '" + vm.id() + "' yet: its registration has just arrived, and it is saved");
         }
         if (state != GuestState.OFF) {
             throw VmFailures.refused("start", vm.id(), "it is " + state, "resume or restore it, or stop it first");
@@ -559,7 +559,8 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         if (vm.memory() > free) {
             throw new HypervisorException(
                     Kind.OUT_OF_MEMORY,
-                    "no room for VM '" + vm.id() + "': it needs " + vm.memory() + " bytes, " + free + " are free",
+                    "not enough memory for VM '" + vm.id() + "': it needs " + vm.memory() + " bytes, " + free
+                            + " are free",
                     HypervProblem.NO_RESOURCES.remedy());
         }
     }

@@ -29,7 +29,7 @@ public final class MigrationPrecheck {
                 .ifPresent(state -> objections.add(Objection.blocking(
                         "ALREADY_THERE",
                         "VM '" + vm.id() + "' is " + state + " at the target already",
-                        "stop or forget the copy that is there")));
+                        "stop or remove the copy that is there")));
         long free = host.load().memoryFree();
         if (vm.memory() > free) {
             objections.add(Objection.blocking(
@@ -54,7 +54,9 @@ public final class MigrationPrecheck {
                     "NOT_FOUND", "VM '" + vm.id() + "' is not on this host", "look for it on the other hosts"));
         } else if (!isInMemory) {
             objections.add(Objection.blocking(
-                    "INVALID_STATE", "VM '" + vm.id() + "' is " + guest.get().state(), "move a guest that runs"));
+                    "INVALID_STATE",
+                    "VM '" + vm.id() + "' is " + guest.get().state(),
+                    "only a running guest can be live migrated"));
         } else if (guest.get().isSending()) {
             objections.add(Objection.blocking(
                     "INVALID_STATE", "VM '" + vm.id() + "' is being sent already", "wait for that to finish"));

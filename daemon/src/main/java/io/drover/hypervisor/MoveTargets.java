@@ -31,13 +31,13 @@ public record MoveTargets(List<HostPath> ownFolders, List<HostPath> localFolder,
     public Optional<Objection> objection(Target target) {
         if (target.isReserved || target.spellings.stream().anyMatch(path -> isOwn(path, target.dataFolders))) {
             return refused(
-                    target, "is a place that Drover or the system keeps for its own files", "name another place");
+                    target, "is reserved for the files of Drover or the operating system", "choose another path");
         }
         if (target.temporaryFolder.isPresent()) {
             return refused(
                     target,
                     "is in " + target.temporaryFolder.get() + ", which may not survive a reboot",
-                    "name a place on lasting storage");
+                    "choose a path on persistent storage");
         }
         HostPath real = target.spellings.get(target.spellings.size() - 1);
         return allowed.map(folders -> Stream.concat(folders.stream(), localFolder.stream())
@@ -46,8 +46,8 @@ public record MoveTargets(List<HostPath> ownFolders, List<HostPath> localFolder,
                 .filter(folders -> folders.stream().noneMatch(real::isIn))
                 .flatMap(folders -> refused(
                         target,
-                        "is outside the folders that this host takes files into",
-                        (folders.isEmpty() ? "" : "name a place in " + Summaries.all(folders) + ", or ")
+                        "is outside the folders that this host allows as migration destinations",
+                        (folders.isEmpty() ? "" : "choose a path in " + Summaries.all(folders) + ", or ")
                                 + "have an administrator add it to hypervisor.moveTargets"));
     }
 

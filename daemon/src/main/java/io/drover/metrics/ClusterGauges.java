@@ -54,7 +54,7 @@ final class ClusterGauges {
     private void registerCluster() {
         gauge(
                 "drover_quorate",
-                "Whether the coordination service answers.",
+                "Whether ZooKeeper answers.",
                 List.of(),
                 callback -> callback.call(picture.get().getQuorate() ? 1 : 0));
         gauge("drover_cluster_health", "Overall health of the cluster.", List.of("health"), callback -> {
@@ -116,7 +116,7 @@ final class ClusterGauges {
                 "drover_node_hardware_faults", "Hardware faults that nobody has cleared.", NodeStatus::getFaultsCount);
         gauge(
                 "drover_node_last_update_timestamp_seconds",
-                "When a maintenance run last updated the host, in Unix time; 0 if none is on record.",
+                "When a rolling update last updated the host, in Unix time; 0 if none is on record.",
                 List.of("node"),
                 callback -> picture.get().getNodesList().stream()
                         .filter(node -> !node.getWitness())
@@ -137,7 +137,7 @@ final class ClusterGauges {
                         .forEach(node -> callback.call(node.getDrain().getPossible() ? 1 : 0, node.getName())));
         gauge(
                 "drover_vms_failover",
-                "VMs by whether they would run again if their host died now.",
+                "VMs by whether they would run again if their host failed now.",
                 List.of("possible"),
                 callback -> {
                     Map<Boolean, Long> counts = picture.get().getVmsList().stream()
@@ -185,7 +185,7 @@ final class ClusterGauges {
     private void registerProbes() {
         gauge(
                 "drover_probe_level",
-                "Verdict of this node's probe: 0 healthy, 1 warning, 2 critical, 3 fatal.",
+                "Result of this node's health check: 0 healthy, 1 warning, 2 critical, 3 fatal.",
                 List.of("probe"),
                 callback -> {
                     for (ProbeStatus probe : probes.get()) {

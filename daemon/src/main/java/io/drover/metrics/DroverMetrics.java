@@ -40,19 +40,19 @@ public final class DroverMetrics {
     private final Counter electionsLost =
             dropwizard.counter("drover_elections_lost", "Times that this node ceased to be the coordinator.");
     private final Counter sessionsSuspended =
-            dropwizard.counter("drover_sessions_suspended", "Times that the coordination service ceased to answer.");
+            dropwizard.counter("drover_sessions_suspended", "Times that ZooKeeper ceased to answer.");
     private final Counter sessionsLost =
-            dropwizard.counter("drover_sessions_lost", "Times that a session with the coordination service ended.");
+            dropwizard.counter("drover_sessions_lost", "Times that a session with ZooKeeper ended.");
     private final Counter migrationBytes =
             dropwizard.counter("drover_migration_bytes", "Bytes sent by migrations that this node was the source of.");
     private final Stopwatch migrationTime =
-            dropwizard.stopwatch("drover_migration_seconds", "From the offer of a migration to its end.");
+            dropwizard.stopwatch("drover_migration_seconds", "Duration of a migration, from the offer to its end.");
     private final Stopwatch blackoutTime =
             dropwizard.stopwatch("drover_migration_blackout_seconds", "Time in which a migrated guest did not run.");
     private final Stopwatch decisionTime =
             dropwizard.stopwatch("drover_decision_seconds", "Time that one decision of the engine took.");
     private final Stopwatch commitTime =
-            dropwizard.stopwatch("drover_commit_seconds", "From a write to the answer of the coordination service.");
+            dropwizard.stopwatch("drover_commit_seconds", "Latency of writes to ZooKeeper.");
     private final LeaseMetrics lease = new LeaseMetrics(registry);
     private final FencingMetrics fencing = new FencingMetrics(registry);
     private final LabelledCounter migrations;
@@ -88,7 +88,7 @@ public final class DroverMetrics {
         commits = new LabelledCounter(
                 registry,
                 "drover_commits",
-                "Writes to the coordination service, by outcome.",
+                "Writes to ZooKeeper, by outcome.",
                 "outcome",
                 List.of("committed", "conflict", "stale_epoch", "too_large", "unknown"));
         notifications = new LabelledCounter(
@@ -220,7 +220,7 @@ public final class DroverMetrics {
         gauge("drover_heap_used_bytes", "Memory in use on the heap.", DroverMetrics::heapUsed);
         GaugeWithCallback.builder()
                 .name("drover_connection_state")
-                .help("Connection to the coordination service.")
+                .help("Connection to ZooKeeper.")
                 .labelNames("state")
                 .callback(callback -> {
                     for (Connection state : Connection.values()) {

@@ -35,14 +35,16 @@ public final class FencingMetrics {
     FencingMetrics(PrometheusRegistry registry) {
         requests = Histogram.builder()
                 .name("drover_fencing_request_seconds")
-                .help("Requests to fencing devices: read ends on, off or unknown; an order is taken or failed.")
+                .help("Requests to fencing devices. The result of a read is on, off or unknown; that of a"
+                        + " power command is taken or failed.")
                 .labelNames("device", "request", "result")
                 .classicOnly()
                 .classicUpperBounds(REQUESTS)
                 .register(registry);
         failovers = Histogram.builder()
                 .name("drover_takeover_seconds")
-                .help("Parts of a failover: detection, proof, and the start of each VM.")
+                .help("Duration of the phases of a failover: detection, fencing (labelled proof), and the"
+                        + " start of each VM.")
                 .labelNames("part")
                 .classicOnly()
                 .classicUpperBounds(TAKEOVERS)

@@ -34,7 +34,7 @@ public final class LeaseMetrics {
                 .register(registry);
         margin = Histogram.builder()
                 .name("drover_lease_margin_seconds")
-                .help("What was left of the lease when it was renewed.")
+                .help("Time remaining on the lease when it was renewed.")
                 .classicOnly()
                 .classicUpperBounds(MARGINS)
                 .register(registry);
@@ -48,7 +48,7 @@ public final class LeaseMetrics {
         }
         GaugeWithCallback.builder()
                 .name("drover_lease_left_seconds")
-                .help("Time until the lease ends, negative once it has; absent while there never was one.")
+                .help("Time until the lease expires; negative after expiry, and absent before the first lease.")
                 .callback(callback -> left.get().ifPresent(time -> callback.call(time.toNanos() / 1e9)))
                 .register(registry);
         CounterWithCallback.builder()

@@ -61,8 +61,9 @@ final class DeviceTests {
             failed.remove(node);
             faults.remove(node);
         } else if (!failed.add(node)) {
-            String what =
-                    reading.state() == PowerState.OFF ? "says that the living node is off: " : "gives no answer: ";
+            String what = reading.state() == PowerState.OFF
+                    ? "reports that the node is off, although it is running: "
+                    : "gives no answer: ";
             faults.put(node, what + reading.words());
         }
     }

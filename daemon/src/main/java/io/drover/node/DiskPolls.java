@@ -17,7 +17,7 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Looks at disks again and again. Each has one look at a time, so a hung one takes one thread and holds up no other.
+ * Polls disks. Each disk has at most one check in progress, so a hung disk takes one thread and delays no other.
  * Runs on the node's loop.
  */
 final class DiskPolls {

@@ -66,7 +66,7 @@ public final class HostLeave {
     CompletionStage<Left> leave(boolean leaves) {
         if (leaves != isLeaving) {
             isLeaving = leaves;
-            String what = leaves ? "this host shuts down" : "this host does not shut down after all";
+            String what = leaves ? "this host shuts down" : "this host is no longer shutting down";
             log.tell(Reason.of(Severity.INFO, EventKind.NODE, self, what));
             changed.run();
         }

@@ -17,20 +17,21 @@ final class JoinProblems {
                 RequestError.of(
                         ErrorKind.REFUSED,
                         what,
-                        "another agent of that name is alive" + place,
+                        "another agent of that name is running" + place,
                         "give this host a name of its own: 'node' in its configuration",
                         "stop the agent" + place + " first, if this host is to take its place");
             case OTHER_MAY_BE_ALIVE ->
                 RequestError.of(
                         ErrorKind.REFUSED,
                         what,
-                        "another host had that name last" + place + ", and it is not sure yet that it runs no VMs",
-                        "wait: the cluster looks for the proof by itself ('drover node show " + self.id() + "')",
-                        "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is off for good",
-                        "give this host a name of its own, if it is not",
+                        "another host had that name last" + place + ", and that host is not fenced yet",
+                        "wait: the cluster fences that host automatically ('drover node show " + self.id() + "')",
+                        "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is permanently off",
+                        "otherwise, give this host a name of its own",
                         "add the line 'replaces: " + refused.folder() + "' to "
-                                + self.folder().file() + " and start this agent again, if that host is off for good and"
-                                + " no node is left to coordinate");
+                                + self.folder().file()
+                                + " and start this agent again, if that host is permanently off and no node is left to"
+                                + " coordinate");
             case CLUSTER_IS_FULL ->
                 RequestError.of(
                         ErrorKind.REFUSED,

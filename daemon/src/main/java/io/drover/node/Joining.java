@@ -102,7 +102,8 @@ final class Joining {
             ending.refused(RequestError.of(
                     ErrorKind.REFUSED,
                     "this version of Drover is too old for the cluster",
-                    "the cluster has feature level " + level + ", and this version knows up to " + FeatureLevel.NEWEST,
+                    "the cluster functional level is " + level + ", and this version supports up to "
+                            + FeatureLevel.NEWEST,
                     "install the version that the other nodes run"));
         }
     }

@@ -15,7 +15,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
-/** Measures the room in the host's local folder. A disk that hangs holds up no report. Runs on the node's loop. */
+/** Measures the free space in the host's local folder. A hung disk delays no report. Runs on the node's loop. */
 final class LocalCapacity {
     private static final Duration EVERY = Duration.ofSeconds(2);
 

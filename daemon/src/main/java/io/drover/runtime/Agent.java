@@ -378,7 +378,7 @@ final class Agent implements AutoCloseable {
                     new Supervisor("guard", command(GUARD_FLAGS, "guard", configFile), folder, executor, clock);
             // The guard outlives this process: guests keep running and must be paused if no agent returns in time.
             closing.add("guard", guard);
-            start(guard, "its guard", folder);
+            start(guard, "its watchdog process", folder);
             if (memory.hasMoved()) {
                 guard.replace("it reads its deadlines from the data folder");
             }

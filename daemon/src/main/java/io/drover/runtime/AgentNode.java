@@ -206,7 +206,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         }
         return connection == Coordination.Connection.CONNECTED
                 ? Optional.empty()
-                : Optional.of("the coordination service does not answer: " + connection);
+                : Optional.of("ZooKeeper does not answer: " + connection);
     }
 
     @Override

@@ -70,7 +70,7 @@ public final class AgentProcess {
                         asWitness ? "role: witness; or start it by 'drover agent'" : "start it by 'drover witness'");
             }
             if (Files.exists(new LeaveMarks(config.dataDirectory()).left())) {
-                System.err.println("drover: this node has left its cluster for good; to join one again, delete "
+                System.err.println("drover: this node was evicted from its cluster; to join one again, delete "
                         + configFile + " and empty " + config.dataDirectory());
                 return LEFT;
             }
@@ -80,7 +80,7 @@ public final class AgentProcess {
             CountDownLatch stopped = new CountDownLatch(1);
             Thread stop = new Thread(
                     () -> {
-                        LOG.info("node {}: stops{}", config.node(), asWitness ? "" : "; its guests run on");
+                        LOG.info("node {}: stops{}", config.node(), asWitness ? "" : "; its guests keep running");
                         agent.close();
                         LogSetup.flush();
                         stopped.countDown();
@@ -141,7 +141,7 @@ public final class AgentProcess {
         } catch (ConfigException | HypervisorException e) {
             return notStarted(e);
         } catch (IOException e) {
-            System.err.println("drover: the guard is not started: " + e.getMessage());
+            System.err.println("drover: the watchdog process is not started: " + e.getMessage());
             return NOT_STARTED;
         }
     }

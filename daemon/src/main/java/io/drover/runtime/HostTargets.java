@@ -86,7 +86,7 @@ final class HostTargets {
                             .findFirst()));
         } catch (IOException | HypervisorException e) {
             return Optional.of(Objection.blocking(
-                    Objection.TARGET_REFUSED, "'" + place + "' cannot be examined: " + e, "name another place"));
+                    Objection.TARGET_REFUSED, "'" + place + "' cannot be examined: " + e, "choose another path"));
         }
     }
 

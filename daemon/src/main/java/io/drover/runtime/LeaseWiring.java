@@ -161,7 +161,8 @@ final class LeaseWiring {
                         Severity.WARNING,
                         EventKind.NODE,
                         config.node(),
-                        "renews no leases in a further network: " + e.problem().why()));
+                        "renews no leases in a secondary heartbeat network: "
+                                + e.problem().why()));
             }
         }
         return server;

@@ -26,7 +26,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
 
-/** Wires up an agent's part in rehearsals and verifications, and what the rehearsals' results change in its takeovers. Thread-safe. */
+/**
+ * Wires up an agent's part in test failovers and verifications, and applies the test results to real failovers.
+ * Thread-safe.
+ */
 final class Rehearsals {
     private static final Duration TEND_EVERY = Duration.ofSeconds(5);
 

@@ -178,7 +178,8 @@ final class StatusPages implements Pages {
         Duration still = loop.sinceLastTurn();
         boolean alive = still.compareTo(LOOP_LIMIT) < 0;
         return new Condition(
-                alive, alive ? "alive" : "the event loop has not turned for " + still.toSeconds() + " s (limit 5 s)");
+                alive,
+                alive ? "alive" : "the event loop has not responded for " + still.toSeconds() + " s (limit 5 s)");
     }
 
     @Override

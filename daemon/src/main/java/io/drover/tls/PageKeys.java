@@ -58,7 +58,7 @@ public final class PageKeys extends X509ExtendedKeyManager {
         }
         Instant expires = organisation.orElseThrow().expires();
         if (expires.isBefore(now.plus(WARN_BEFORE))) {
-            throw new IOException("the page's certificate " + files.get().file() + " is valid only until " + expires);
+            throw new IOException("the web UI's certificate " + files.get().file() + " is valid only until " + expires);
         }
     }
 

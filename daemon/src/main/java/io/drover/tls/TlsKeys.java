@@ -146,7 +146,7 @@ public final class TlsKeys {
                     .validate(CertificateFactory.getInstance("X.509").generateCertPath(path), rules);
         } catch (CertPathValidatorException e) {
             throw new CertificateException(
-                    "the authorities in " + trustedFile + " do not vouch for it: " + e.getMessage(), e);
+                    "the authorities in " + trustedFile + " cannot verify it: " + e.getMessage(), e);
         }
     }
 

@@ -172,8 +172,8 @@ final class MoveChecks {
         answer(out, () -> {
             int size = request.getGuest().size();
             if (size == 0 || size > Counterpart.BYTES_MAX) {
-                throw new IllegalArgumentException("what is said of VM '" + request.getVm() + "' has " + size
-                        + " bytes (expected: from 1 to " + Counterpart.BYTES_MAX + ")");
+                throw new IllegalArgumentException("the compatibility information of VM '" + request.getVm() + "' has "
+                        + size + " bytes (expected: from 1 to " + Counterpart.BYTES_MAX + ")");
             }
             byte[] guest = request.getGuest().toByteArray();
             return CompletableFuture.supplyAsync(
@@ -215,7 +215,7 @@ final class MoveChecks {
     private <T> void answer(StreamObserver<T> out, Supplier<CompletionStage<T>> work) {
         if (!free.tryAcquire()) {
             out.onError(Status.RESOURCE_EXHAUSTED
-                    .withDescription("node " + self() + " answers " + AT_A_TIME + " questions about moves already")
+                    .withDescription("node " + self() + " is already running " + AT_A_TIME + " compatibility checks")
                     .asRuntimeException());
             return;
         }

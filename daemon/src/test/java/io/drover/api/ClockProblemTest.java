@@ -37,7 +37,7 @@ class ClockProblemTest {
 
         assertThat(problems(off))
                 .contains("the clock of node hv1 is " + text
-                        + " that of most voters: set it, and start the agent there again");
+                        + " that of most voters: correct the clock, and restart that node's agent");
     }
 
     private static List<String> problems(NodeReport report) {

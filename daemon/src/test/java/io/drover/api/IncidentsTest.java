@@ -41,7 +41,7 @@ class IncidentsTest {
         at(-600, Severity.WARNING, Topic.HEALTH, "hv3", "probe disk is warning: 9 % free");
         at(-300, Severity.WARNING, Topic.HEALTH, "hv1", "probe redfish is warning: Supply 1 says Critical");
         at(2, Severity.WARNING, Topic.NODE, "hv1", "Up -> Isolated (no report for 2 s; its VMs are left alone)");
-        at(3, Severity.WARNING, Topic.FENCING, "hv1", "is suspected and being fenced: it is silent");
+        at(3, Severity.WARNING, Topic.FENCING, "hv1", "is unresponsive and is being fenced: it is silent");
         at(14, Severity.WARNING, Topic.FENCING, "hv1", "is fenced: incarnation 1 runs no VMs: its lease has ended");
         at(14, Severity.WARNING, Topic.VM, "db", "has no owner: hv1 is down");
         at(14, Severity.WARNING, Topic.VM, "web", "has no owner: hv1 is down");
@@ -119,7 +119,8 @@ class IncidentsTest {
                 Severity.WARNING,
                 Topic.FENCING,
                 "hv2",
-                "is suspected and being fenced: no report for 6.9 s and no renewal seen by hv1, hv3 for 11.4 s");
+                "is unresponsive and is being fenced: no report for 6.9 s and no renewal seen by hv1,"
+                        + " hv3 for 11.4 s");
         at(7213, Severity.WARNING, Topic.VM, "db", "has no owner: hv2 is gone");
         at(7214, Severity.INFO, Topic.VM, "db", "starts on hv3");
 

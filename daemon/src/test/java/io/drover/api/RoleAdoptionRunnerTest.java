@@ -284,7 +284,7 @@ class RoleAdoptionRunnerTest {
         refused = "rule";
 
         assertThat(failure().toString())
-                .contains("only watched", "no rule keeps dc1, dc2 apart", "drover vm remove dc1");
+                .contains("only monitored", "no rule keeps dc1, dc2 apart", "drover vm remove dc1");
         assertThat(steps).doesNotContain("remove");
     }
 
@@ -293,7 +293,7 @@ class RoleAdoptionRunnerTest {
         refused = "remove";
 
         assertThat(failure().toString())
-                .contains("only watched", "Remove-ClusterGroup -Name 'Tom''s dc1' -RemoveResources");
+                .contains("only monitored", "Remove-ClusterGroup -Name 'Tom''s dc1' -RemoveResources");
     }
 
     @ParameterizedTest
@@ -337,7 +337,7 @@ class RoleAdoptionRunnerTest {
     @Test
     void aRoleStaysWhileTheClusterIsDisarmed() {
         model.settings(model.settings().withFailover(FailoverPolicy.DEFAULTS.disarmed(Optional.empty(), "")));
-        assertRefused("the cluster is disarmed");
+        assertRefused("automatic failover is suspended");
     }
 
     @ParameterizedTest
@@ -357,6 +357,6 @@ class RoleAdoptionRunnerTest {
     @Test
     void aRoleStaysIfItHasAnotherVmByNow() {
         resources = List.of(resource("Virtual Machine", "dc2"));
-        assertRefused("has another VM by now");
+        assertRefused("now contains a different VM");
     }
 }

@@ -203,7 +203,7 @@ class VmAdoptionTest {
         has(vm("sql1"));
 
         assertThat(add(sized("sql1", 4L << 20)).getNotesList())
-                .containsExactly("its memory is 2 GiB, as its host says");
+                .containsExactly("its memory is 2 GiB, as reported by its host");
         assertThat(last().spec().memory()).isEqualTo(2 * GIB);
     }
 
@@ -266,7 +266,7 @@ class VmAdoptionTest {
         has(vm("sql1", List.of(MobilityLimit.LOCAL_FILES)));
 
         assertThat(add(named("sql1")).getNotesList())
-                .containsExactly("it cannot be protected: " + MobilityLimit.LOCAL_FILES.text());
+                .containsExactly("it cannot fail over: " + MobilityLimit.LOCAL_FILES.text());
         assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
     }
 
@@ -277,7 +277,7 @@ class VmAdoptionTest {
         has(vm("win11", List.of(), new Need(Need.Kind.GUARDIAN, List.of("own"))));
 
         assertThat(add(named("win11")).getNotesList())
-                .containsExactly("it cannot be protected: no other host could start it: hv2 lacks the key of its TPM");
+                .containsExactly("it cannot fail over: no other host could start it: hv2 lacks the key of its TPM");
         assertThat(last().spec().care()).isEqualTo(ProtectionLevel.MOVED);
     }
 

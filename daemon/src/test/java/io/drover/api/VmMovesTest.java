@@ -68,7 +68,7 @@ class VmMovesTest {
         submitted.add(request);
         if (isLiveRefused && request.kind() == MoveKind.LIVE) {
             return CompletableFuture.failedFuture(new RequestException(
-                    RequestError.of(ErrorKind.REFUSED, "VM 'web' is not migrated", "it cannot move live", "")));
+                    RequestError.of(ErrorKind.REFUSED, "VM 'web' is not migrated", "it cannot be live migrated", "")));
         }
         Plan.Move move = new Plan.Move(
                 request.vm(),
@@ -165,9 +165,10 @@ class VmMovesTest {
     @Test
     void aVmThatCannotMoveLiveByItsRecordIsMovedAsPermittedOrRefused() {
         isLiveRefused = true;
-        assertThat(migrate(orRestart()).getPlan().getMoves(0).getReason()).endsWith("not live: it cannot move live");
+        assertThat(migrate(orRestart()).getPlan().getMoves(0).getReason())
+                .endsWith("not live: it cannot be live migrated");
         assertThat(requests()).containsExactly("LIVE dry", "RESTART");
-        assertThatThrownBy(() -> migrate(automatic())).hasMessageContaining("it cannot move live");
+        assertThatThrownBy(() -> migrate(automatic())).hasMessageContaining("it cannot be live migrated");
     }
 
     @Test

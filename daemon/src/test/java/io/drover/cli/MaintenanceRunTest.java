@@ -308,7 +308,7 @@ class MaintenanceRunTest {
 
         assertThat(result.exit()).isEqualTo(3);
         assertThat(result.err())
-                .contains("node node4 is missing, and VM erp finds no room without node1")
+                .contains("node node4 is missing, and VM erp finds no capacity without node1")
                 .doesNotContain(WORK);
         assertThat(cluster.calls).containsExactly("drain node1 within 1", "resume node1");
     }

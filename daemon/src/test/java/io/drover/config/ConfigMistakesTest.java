@@ -63,7 +63,7 @@ class ConfigMistakesTest {
                     probes: [{name: a, type: hypervisor, interval: 1ms}] | 6:48: probes[0].interval: '1ms' is out of range
                     probes: [{name: a, type: hypervisor, timeout: 11s}] | 6:47: probes[0].timeout: 11s is longer than the interval (expected: at most 10s)
                     probes: [{name: a, type: hypervisor, failures: 3, window: 2}] | 6:48: probes[0].failures: 3 is more than the window 2
-                    probes: [{name: a, type: memory, warningBelow: 0.1}] | 6:48: probes[0].warningBelow: '0.1' is not a share (expected: a share from 0% to 100%
+                    probes: [{name: a, type: memory, warningBelow: 0.1}] | 6:48: probes[0].warningBelow: '0.1' is not a percentage (expected: a percentage from 0% to 100%
                     probes: [{name: a, type: memory, warningBelow: 101%}] | 6:48: probes[0].warningBelow: '101%' is out of range
                     probes: [{name: a, type: memory, criticalBelow: 6%}] | 6:49: probes[0].criticalBelow: is above warningBelow
                     probes: [{name: a, type: memory}, {name: a, type: memory}] | 6:42: probes[1].name: 'a' is the name of an earlier probe
@@ -146,7 +146,8 @@ class ConfigMistakesTest {
         assertThat(problems(text))
                 .element(0)
                 .asString()
-                .endsWith("hypervisor: a witness runs no VMs and fences nobody (expected: no such key, or role: node)");
+                .endsWith("hypervisor: a witness runs no VMs and uses no fencing devices (expected: no such key,"
+                        + " or role: node)");
     }
 
     @Test

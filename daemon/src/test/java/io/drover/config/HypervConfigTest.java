@@ -139,7 +139,7 @@ class HypervConfigTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
             address: 'ftp://hv1'                                        | is not a WinRM address (expected: https://NAME:5986
-            address: 'http://hv1'                                       | is not protected
+            address: 'http://hv1'                                       | is not encrypted
             authentication: ntlm                                        | 'ntlm' is unknown
             authentication: basic                                       | hypervisor.user: missing
             authentication: certificate                                 | hypervisor.keyStore: missing

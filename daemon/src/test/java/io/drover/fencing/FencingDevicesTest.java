@@ -161,7 +161,8 @@ class FencingDevicesTest {
 
         assertThat(reading.power()).isEqualTo(PowerState.ON);
         assertThat(reading.words())
-                .startsWith("level 1 took the order and is not off after 300 ms; pdu a: no answer; ")
+                .startsWith("level 1 accepted the power-off command, but the host is not off after 300 ms; pdu a: no"
+                        + " answer; ")
                 .contains("bmc: says ON");
     }
 

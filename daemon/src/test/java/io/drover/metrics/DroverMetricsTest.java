@@ -106,7 +106,7 @@ class DroverMetricsTest {
     }
 
     @Test
-    void leasesFencingAndTakeOversAreShown() {
+    void leasesFencingAndFailoversAreShown() {
         metrics.lease().asked("node2", RenewalOutcome.SILENT);
         metrics.lease().renewed(millis(3400));
         metrics.lease().did(LeaseAction.PAUSED);

@@ -78,7 +78,7 @@ class FailoverTimesTest {
     }
 
     @Test
-    void takeOverIsSplitIntoDetectionProofAndStart() {
+    void failoverIsSplitIntoDetectionFencingAndStart() {
         Phase.Placed before = new Phase.Placed(LOST, 1);
         poll(1, FencingState.CLEAR, before, false);
         poll(2.5, FencingState.FENCING, before, false);

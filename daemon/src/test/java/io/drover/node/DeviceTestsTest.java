@@ -51,7 +51,10 @@ class DeviceTestsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"UNKNOWN, gives no answer: its words", "OFF, says that the living node is off: its words"})
+    @CsvSource({
+        "UNKNOWN, gives no answer: its words",
+        "OFF, 'reports that the node is off, although it is running: its words'"
+    })
     void twoFailedTestsAreAFaultUntilOnePasses(PowerState answer, String fault) {
         tests.start();
         said = answer;

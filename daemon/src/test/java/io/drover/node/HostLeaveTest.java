@@ -43,7 +43,7 @@ class HostLeaveTest {
         assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(), true));
         assertThat(changes).as("the second question says nothing new").isEqualTo(1);
         assertThat(leave.leave(false)).isCompleted();
-        assertThat(log.texts()).containsExactly("this host shuts down", "this host does not shut down after all");
+        assertThat(log.texts()).containsExactly("this host shuts down", "this host is no longer shutting down");
     }
 
     @Test

@@ -122,7 +122,7 @@ class AgentIdentityTest {
                 .withThrowableThat()
                 .havingRootCause()
                 .isInstanceOf(RequestException.class)
-                .withMessageContaining("another agent of that name is alive at 127.0.0.1");
+                .withMessageContaining("another agent of that name is running at 127.0.0.1");
         assertThat(record("w1").orElseThrow().incarnation()).isEqualTo(1);
     }
 }

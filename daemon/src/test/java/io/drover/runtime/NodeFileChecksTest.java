@@ -109,17 +109,17 @@ class NodeFileChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "guests/db/memory.used, its own files",
-        "data/voter.new, its own files",
-        "logs/agent.log, its own files",
-        "node2/guests/db/memory, its own files",
-        "a/to-guest/memory, its own files",
-        "a/to-guest/../other, its own files",
-        "a/new/../to-guest/memory, its own files",
-        "a/.././/data/x, its own files",
-        "a/db.raw.moving, its own files",
-        "a/db.raw.moving.new, its own files",
-        "/dev/db, its own files",
+        "guests/db/memory.used, is reserved for the files",
+        "data/voter.new, is reserved for the files",
+        "logs/agent.log, is reserved for the files",
+        "node2/guests/db/memory, is reserved for the files",
+        "a/to-guest/memory, is reserved for the files",
+        "a/to-guest/../other, is reserved for the files",
+        "a/new/../to-guest/memory, is reserved for the files",
+        "a/.././/data/x, is reserved for the files",
+        "a/db.raw.moving, is reserved for the files",
+        "a/db.raw.moving.new, is reserved for the files",
+        "/dev/db, is reserved for the files",
         "/dev/shm/db, a reboot",
         "/run/drover/db, a reboot",
         "a/to-memory/db, a reboot",
@@ -161,7 +161,7 @@ class NodeFileChecksTest {
             assertThat(said(place)).as(place).contains("hypervisor.moveTargets");
         }
         assertThat(said("/run/db")).contains("a reboot");
-        assertThat(said("data/local/..")).contains("its own files");
+        assertThat(said("data/local/..")).contains("is reserved for the files");
     }
 
     @ParameterizedTest
@@ -174,11 +174,11 @@ class NodeFileChecksTest {
 
     @ParameterizedTest
     @CsvSource({
-        "C:\\ProgramData\\Drover\\data, its own files",
-        "c:\\x\\..\\PROGRAMDATA.\\drover, its own files",
-        "\\\\?\\C:\\Program Files/Drover, its own files",
-        "\\\\hv2\\c$\\ProgramData\\Drover, its own files",
-        "D:\\VMs\\other.vhdx:stream, its own files",
+        "C:\\ProgramData\\Drover\\data, is reserved for the files",
+        "c:\\x\\..\\PROGRAMDATA.\\drover, is reserved for the files",
+        "\\\\?\\C:\\Program Files/Drover, is reserved for the files",
+        "\\\\hv2\\c$\\ProgramData\\Drover, is reserved for the files",
+        "D:\\VMs\\other.vhdx:stream, is reserved for the files",
         "C:\\Windows\\Temp\\db, a reboot",
         "D:\\VMs\\..\\db, moveTargets",
         "\\\\fs\\other\\db, moveTargets",

@@ -141,7 +141,7 @@ class ReplacedJarTest {
                 DeadlineFile.presentRun(deadlines, BootMark.ofKernel(), InstantSource.system(), System.nanoTime());
         GuardPage page = DeadlineFile.open(deadlines, boot);
         start("io.drover.cli.Drover", "guard", "--config", config.toString());
-        awaitLog("guards the guests of");
+        awaitLog("watches the guests of");
 
         overwriteJar();
         long now = System.nanoTime();

@@ -61,7 +61,7 @@ class TlsKeysTest {
                 other.toPem(),
                 "is for CN=node2",
                 foreign.toPem(),
-                "do not vouch",
+                "cannot verify",
                 expired.toPem(),
                 "expired",
                 Pem.format(before.chain()),

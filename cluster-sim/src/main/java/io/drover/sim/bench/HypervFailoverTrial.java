@@ -26,7 +26,7 @@ import java.util.stream.Collectors;
 /**
  * One failover of all VMs of an emulated Hyper-V host.
  *
- * @param proof from the loss of power until the host is proved dead
+ * @param proof from the loss of power until the host is fenced
  * @param starts the earliest first; lacks the VMs that did not run within {@link Setup#limit}
  * @param calls all that the other hosts get from the proof until the last VM runs, their agents' polls included
  * @param changes those of the calls that change something

@@ -15,7 +15,7 @@ final class FileInvariant extends Invariant {
     }
 
     void check(Optional<String> violation, boolean isLate) {
-        // A takeover that began before an upgrade was committed still copies.
+        // A failover that began before an upgrade was committed still copies.
         if (rule == FileRule.LARGE_FILES_ARE_RENAMED
                 && cluster.plan().settings().featureLevel() < FeatureLevel.MOVED_STATE_FILES) {
             return;

@@ -113,7 +113,7 @@ public final class FileTask {
         return new Unwinding();
     }
 
-    /** Reports whether the share has given this task a reason for the result of its takeover. */
+    /** Reports whether the share has given this task a reason for the result of its import. */
     public void check(DefinitionImport.Result result) {
         if (!result.whyInPlace().isEmpty()) {
             boolean hasReason =

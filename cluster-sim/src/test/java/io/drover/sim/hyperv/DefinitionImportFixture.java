@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 
-/** One VM with a TPM that runs on HV1, and the steps of a takeover by hand. */
+/** One VM with a TPM that runs on HV1, and the steps of a failover by hand. */
 abstract class DefinitionImportFixture extends HostsFixture {
     static final String ROOT = EmulatedHosts.spec(1).folder();
     static final String COPY = ROOT + "\\copy";

@@ -58,7 +58,7 @@ class DestructiveRemovalTest extends DefinitionImportFixture {
 
     @ParameterizedTest
     @MethodSource("harmlessForms")
-    void aCarefulTakeoverThereAndBackLosesNothing(Misbehaviour form) throws IOException {
+    void aCarefulFailoverThereAndBackLosesNothing(Misbehaviour form) throws IOException {
         forms(form);
         String checkpoint = checkpoint(hv1, 2);
         failOver(true);

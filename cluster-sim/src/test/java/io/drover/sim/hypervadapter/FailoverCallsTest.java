@@ -37,7 +37,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What a host is asked when it starts a VM from the copy of a takeover. */
+/** What a host is asked when it starts a VM from the copy of a failover. */
 @Tag("integration")
 class FailoverCallsTest {
     private static final String PLACE = EmulatedHosts.SHARE + "\\web";
@@ -105,7 +105,7 @@ class FailoverCallsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 210})
-    void takeoverMakesTheSameFewCallsHoweverManyVmsTheHostHas(int others) {
+    void failoverMakesTheSameFewCallsHoweverManyVmsTheHostHas(int others) {
         for (int number = 1; number <= others; number++) {
             var unused = site.hosts.host("HV2").create(EmulatedHosts.spec(number));
         }
@@ -207,7 +207,7 @@ class FailoverCallsTest {
 
         assertThatExceptionOfType(HypervisorException.class)
                 .isThrownBy(() -> host.start(vm))
-                .withMessageContaining("its VMs may run on");
+                .withMessageContaining("its VMs may still be running");
 
         assertThat(asked()).doesNotContain("ImportSystemDefinition");
     }

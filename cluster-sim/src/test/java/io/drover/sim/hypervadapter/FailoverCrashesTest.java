@@ -35,12 +35,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * A takeover and a retirement are broken off after each of their steps. There is a VM for each step, so that all are tried
+ * A failover and a retirement are broken off after each of their steps. There is a VM for each step, so that all are tried
  * side by side.
  */
 @Tag("extended")
 class FailoverCrashesTest {
-    /** More than a takeover has. A step is whatever changes a file or the host. */
+    /** More than a failover has. A step is whatever changes a file or the host. */
     private static final int STEPS = 27;
 
     private static final Set<String> CHANGES = Set.of("write", "copy", "rename", "delete");

@@ -167,7 +167,7 @@ class HostCommandsTest {
         assertThat(nobody.err()).contains("no host is named");
         assertThat(drover("host", "settings", "http://hv1.corp.example", "--no-vms")
                         .err())
-                .contains("not protected");
+                .contains("not encrypted");
     }
 
     @Test

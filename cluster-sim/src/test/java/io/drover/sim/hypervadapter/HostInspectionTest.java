@@ -222,7 +222,7 @@ class HostInspectionTest {
                 .satisfies(each -> assertThat(each.text()).contains("32795"));
         assertThat(host.guests())
                 .singleElement()
-                .satisfies(each -> assertThat(each.message()).contains("its disks answer with a critical error"));
+                .satisfies(each -> assertThat(each.message()).contains("its disks report a critical error"));
     }
 
     private List<HostFinding> guests(VmId... clustered) {

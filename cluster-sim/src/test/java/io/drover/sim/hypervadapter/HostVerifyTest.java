@@ -158,7 +158,7 @@ class HostVerifyTest {
         vm(OTHER_GUID, "b-shared");
 
         assertThat(trials()).extracting(HostFinding::getState).containsExactly(WARNING, OK);
-        assertThat(trials().get(0).getText()).contains("VM 'a-local'", "of this VM alone");
+        assertThat(trials().get(0).getText()).contains("VM 'a-local'", "this affects only that VM");
         assertThat(trials().get(1).getText()).contains("VM 'b-shared'");
     }
 

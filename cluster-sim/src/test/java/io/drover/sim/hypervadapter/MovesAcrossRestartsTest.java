@@ -128,7 +128,7 @@ class MovesAcrossRestartsTest extends MisbehavingMovesFixture {
             other.migration().send(VM, receive().endpoint(), USUAL, told);
 
             assertThat(told.await().kind()).isEqualTo("unclear");
-            assertThat(told.await().reason()).contains("its host goes on sending it");
+            assertThat(told.await().reason()).contains("its host is still sending it");
             assertThat(elsewhere.await().kind()).isEqualTo("departed");
             executesOnlyOn("HV3");
         }

@@ -112,7 +112,7 @@ final class RehearsalStage implements AutoCloseable {
                 .toList();
     }
 
-    /** Returns what takeovers go by, on each host. */
+    /** Returns what failovers go by, on each host. */
     List<Rehearsed> known() {
         VmSpec vm = TwoHosts.spec().knownAs("", EmulatedHosts.SHARE + "\\web\\Virtual Machines\\web.vmcx");
         return HOSTS.stream().map(host -> results.get(host).of(vm)).toList();

@@ -140,7 +140,7 @@ class RehearsalTest {
     }
 
     @Test
-    void failedMigrationsAndSlowPausesDoNotCountAgainstTakeovers() throws IOException {
+    void failedMigrationsAndSlowPausesDoNotCountAgainstFailovers() throws IOException {
         stage.misbehave(Misbehaviour.MIGRATION_FAILS, true);
         stage.misbehave(Misbehaviour.PLANNED_VM_LEFT_BEHIND, true);
 
@@ -203,7 +203,7 @@ class RehearsalTest {
                 .vm();
         one.act(ScratchAct.STOP_SERVICE, vm, "");
         two.act(ScratchAct.TAKE_OVER, vm, "");
-        assertThatThrownBy(() -> stage.plan(Optional.empty())).hasMessageContaining("another rehearsal");
+        assertThatThrownBy(() -> stage.plan(Optional.empty())).hasMessageContaining("another test failover");
 
         stage.startAgent("HV1");
 
@@ -225,13 +225,13 @@ class RehearsalTest {
         HostRehearsals one = stage.agents.get("HV1");
         assertThatThrownBy(() -> stage.plan(WITH_RESTARTS)).hasMessageContaining("VMs in memory: web");
         for (String folder : List.of("C:\\VMs", EmulatedHosts.SHARE + "\\web\\..")) {
-            assertThatThrownBy(() -> one.examine(folder, false)).hasMessageContaining("a whole path on a share");
+            assertThatThrownBy(() -> one.examine(folder, false)).hasMessageContaining("a full path on a share");
         }
         String tag = Trials.newTag();
         one.begin(tag, EmulatedHosts.SHARE);
 
         assertThatThrownBy(() -> one.act(ScratchAct.DESTROY, new Scratch(tag, 1, TwoHosts.GUID, ""), ""))
-                .hasMessageContaining("is not one of this rehearsal");
+                .hasMessageContaining("does not belong to this test failover");
         assertThatThrownBy(() -> one.act(
                         ScratchAct.STOP_SERVICE,
                         new Scratch(tag, 1, UUID.randomUUID().toString(), ""),

@@ -147,7 +147,7 @@ class SurveyTest extends EstateFixture {
         hv2.equipment().setProcessorMaker("AuthenticAMD");
         running();
 
-        assertThat(lackOfHv2().orElseThrow()).startsWith("has no processors of GenuineIntel");
+        assertThat(lackOfHv2().orElseThrow()).startsWith("lacks the GenuineIntel processors");
         assertThat(objections()).containsExactly("INCOMPATIBLE_CPU");
         site.one.stop(VM, Duration.ZERO, () -> true);
         assertThat(lackOfHv2()).isEmpty();

@@ -34,8 +34,8 @@ class AdministrationLabTest {
         String coordinator = lab.status().getCoordinator();
         String other = lab.nodesBut(coordinator).get(0).name();
         assertEnds(USAGE, "needs confirmation", "node", "fence", other);
-        assertEnds(REFUSED, "coordinator's own node", "node", "fence", coordinator, "--yes");
-        assertEnds(REFUSED, "it reports, and has no fencing device", "node", "fence", other, "--yes");
+        assertEnds(REFUSED, "the coordinator, which cannot fence itself", "node", "fence", coordinator, "--yes");
+        assertEnds(REFUSED, "it is reachable and has no fencing device", "node", "fence", other, "--yes");
         assertEnds(REFUSED, "it is alive", "node", "confirm-dead", other, "--yes", "--force", "--reason", "test");
         assertEnds(REFUSED, "it is not down", "node", "remove", other, "--yes");
         assertEnds(REFUSED, "it is not quarantined", "node", "clear-quarantine", other);
@@ -58,7 +58,7 @@ class AdministrationLabTest {
             String[] confirm = {"node", "confirm-dead", dead.name(), "--yes", "--reason", "its process is killed"};
             await("the node is taken for dead on nobody's word but with force")
                     .atMost(Lab.LIMIT)
-                    .until(() -> lab.drover(confirm).err().contains("hears too few voters"));
+                    .until(() -> lab.drover(confirm).err().contains("can reach too few voters"));
             Command.Result forced = lab.drover(
                     "node", "confirm-dead", dead.name(), "--yes", "--force", "--reason", "its process is killed");
             assertThat(forced.code()).as(forced.all()).isZero();
@@ -93,13 +93,13 @@ class AdministrationLabTest {
     void disarmingIsShownAndEndsWhenAskedOrByItself() {
         assertEnds(USAGE, "needs a reason", "disarm");
         assertThat(done("disarm", "--reason", "switches"))
-                .contains("is disarmed: automatic fencing")
+                .contains("has automatic failover suspended: automatic fencing")
                 .contains("switches");
         Command.Result status = lab.drover("status");
         assertThat(status.code()).as(status.all()).isEqualTo(1);
         assertThat(status.out()).contains("Degraded, quorate, disarmed", "the cluster is disarmed (switches)");
-        assertThat(done("arm")).isEqualTo("cluster is armed again\n");
-        assertEnds(REFUSED, "the cluster is armed already", "arm");
+        assertThat(done("arm")).isEqualTo("cluster has automatic failover resumed\n");
+        assertEnds(REFUSED, "automatic failover is already enabled", "arm");
         done("disarm", "--for", "2s", "--reason", "a moment");
         lab.awaitStatus("armed again by itself", answer -> answer.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY);
     }
@@ -172,7 +172,7 @@ class AdministrationLabTest {
         done("quorum", "add-voter", voter);
         lab.awaitVoters();
         assertThat(done("node", "show", voter)).contains("vote          yes\n", "lease         Held\n");
-        assertEnds(REFUSED, "it is one", "quorum", "add-voter", voter);
+        assertEnds(REFUSED, "it is already a voter", "quorum", "add-voter", voter);
     }
 
     @Test

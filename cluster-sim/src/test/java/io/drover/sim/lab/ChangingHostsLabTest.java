@@ -117,7 +117,7 @@ class ChangingHostsLabTest {
         force();
         awaitStatus("quorum is forced.*vm1 +Running +node5");
         assertThat(admin("events", "--limit", "200"))
-                .contains("is forced to go on without", "the quorum was forced by");
+                .contains("is forced to continue without", "the quorum was forced by");
 
         Stream.of(2, 1, 3, 4).map(this::node).forEach(LabNode::startAgent);
         asked = 1;
@@ -216,12 +216,12 @@ class ChangingHostsLabTest {
         ProcessHandle server = node(3).zookeeper().orElseThrow();
 
         Signals.send("STOP", List.of(server));
-        awaitStatus("node3.*its ZooKeeper server does not serve");
+        awaitStatus("node3.*its ZooKeeper server is not serving requests");
 
         Signals.send("CONT", List.of(server));
         await().atMost(Lab.LIMIT)
-                .untilAsserted(
-                        () -> assertThat(admin("status")).contains("Healthy").doesNotContain("does not serve"));
+                .untilAsserted(() ->
+                        assertThat(admin("status")).contains("Healthy").doesNotContain("is not serving requests"));
     }
 
     @Test

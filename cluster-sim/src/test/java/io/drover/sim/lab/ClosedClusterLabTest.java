@@ -113,7 +113,7 @@ class ClosedClusterLabTest {
 
         assertThat(nodes)
                 .allSatisfy(node -> assertThat(node.guardLog())
-                        .containsOnlyOnce("guards the guests")
+                        .containsOnlyOnce("watches the guests")
                         .doesNotContain("OutOfMemoryError"));
 
         // The ensemble has grown, so the cluster outlives its founder.

@@ -149,7 +149,7 @@ class DrainLabTest {
         long incarnation = incarnation(node);
         node.killAgent();
         GetStatusResponse gone = lab.awaitStatus(
-                "the node is out of contact",
+                "the node is unresponsive",
                 status -> Statuses.node(status, node.name()).getState() == NodeState.NODE_STATE_ISOLATED);
         assertThat(gone.getHealth()).isEqualTo(ClusterHealth.CLUSTER_HEALTH_DEGRADED);
         assertThat(Statuses.on(gone, node.name())).isEqualTo(own);

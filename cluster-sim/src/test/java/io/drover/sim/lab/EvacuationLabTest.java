@@ -63,7 +63,7 @@ class EvacuationLabTest {
             assertThat(lab.events().stream().map(Event::getText))
                     .anySatisfy(text -> assertThat(text)
                             .contains("evacuating its " + evacuated.size() + " VMs")
-                            .contains("probe lab is critical: fan 3 has stopped"));
+                            .contains("health check lab is critical: fan 3 has stopped"));
             Guests.assertCounting(lab, VMS);
             ReportVerification verification = ReportVerification.of(
                     watch.finish(),
@@ -124,7 +124,7 @@ class EvacuationLabTest {
     private static Instant healthyAgain(Instant after) {
         return lab.events().stream()
                 .filter(event ->
-                        event.getSubject().equals("node2") && event.getText().startsWith("probe lab is healthy"))
+                        event.getSubject().equals("node2") && event.getText().startsWith("health check lab is healthy"))
                 .map(event -> Instant.ofEpochSecond(
                         event.getAt().getSeconds(), event.getAt().getNanos()))
                 .filter(at -> at.isAfter(after))

@@ -52,8 +52,8 @@ class HypervLiesTest {
             Command.Result failed = lost.result();
             assertThat(failed.code()).as(failed.all()).isNotZero();
             assertThat(failed.all())
-                    .contains("it was lost on its way from node1 to node3 and restarts from its disks")
-                    .contains("see what both hosts log about it");
+                    .contains("it was lost during its migration from node1 to node3 and restarts from its disks")
+                    .contains("check the logs of both hosts");
         }
         await("that it executes again")
                 .atMost(LIMIT)

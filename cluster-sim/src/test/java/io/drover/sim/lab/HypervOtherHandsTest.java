@@ -96,7 +96,7 @@ class HypervOtherHandsTest {
 
         cluster.awaitTruth("wanderer", "restarts 0 hosts HV1>HV2>HV1");
         assertThat(cluster.touches("wanderer")).isEmpty();
-        assertThat(cluster.events("wanderer")).contains("somebody");
+        assertThat(cluster.events("wanderer")).contains("outside Drover");
     }
 
     private void aVmThatHypervTurnsOffForItsStorageIsStartedWhenThatIsBack() throws Exception {
@@ -134,7 +134,7 @@ class HypervOtherHandsTest {
 
         cluster.control("vm/backup?vm=saved&saved-state=true&seconds=15");
         cluster.until(
-                () -> assertThat(cluster.events("saved")).contains("was saved by somebody else", "is no longer saved"));
+                () -> assertThat(cluster.events("saved")).contains("was saved outside Drover", "is no longer saved"));
 
         cluster.awaitRunning("saved", "node3");
         assertThat(cluster.touches("saved")).isEmpty();

@@ -72,13 +72,13 @@ class HypervRehearsalTest {
                     .atMost(Lab.LIMIT)
                     .untilAsserted(
                             () -> assertThat(cluster.succeeds("vm", "discover").out())
-                                    .contains("the scratch VM of a rehearsal"));
+                                    .contains("the test VM of a test failover"));
             assertThat(cluster.drover("vm", "add", "--all", "--yes").all()).isNotEmpty();
             assertThat(cluster.succeeds("vm", "list").out()).doesNotContain("rehearsal");
         }
         await("the clean-up").atMost(Lab.LIMIT).ignoreExceptions().untilAsserted(() -> {
             assertThat(folders(home)).isEmpty();
-            assertThat(cluster.succeeds("events").out()).contains("the rehearsal has been interrupted");
+            assertThat(cluster.succeeds("events").out()).contains("the test failover has been interrupted");
         });
     }
 

@@ -14,7 +14,11 @@ class HypervServiceTest {
 
         // All hosts fail together, so that their probes only warn and no VM is evacuated.
         misbehave(cluster, true, "service-ended", "vms-hidden", "slow-provider");
-        awaitCauses(cluster, "its service vmms has ended", "an account without rights", "no answer within");
+        awaitCauses(
+                cluster,
+                "its service vmms has probably stopped",
+                "so the account probably lacks rights",
+                "no answer within");
         misbehave(cluster, true, "access-denied");
         misbehave(cluster, false, "service-ended");
         awaitCauses(cluster, "ACCESS_DENIED");
@@ -39,7 +43,8 @@ class HypervServiceTest {
         await("the causes").atMost(Lab.LIMIT).untilAsserted(() -> {
             String status = cluster.drover("status").out();
             for (int i = 0; i < causes.length; i++) {
-                assertThat(status).containsPattern("node" + (i + 1) + " .*probe hypervisor warning.*" + causes[i]);
+                assertThat(status)
+                        .containsPattern("node" + (i + 1) + " .*health check hypervisor warning.*" + causes[i]);
             }
         });
     }

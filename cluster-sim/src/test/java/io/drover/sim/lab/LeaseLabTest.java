@@ -75,7 +75,7 @@ class LeaseLabTest {
             lab.node(victim).freezeAgent();
 
             awaitAllRunningElsewhere(victim);
-            assertThat(lab.node(victim).guardLog()).contains("held paused, because the node's lease");
+            assertThat(lab.node(victim).guardLog()).contains("is paused, because the node's lease");
             Guests.assertCounting(lab, VMS);
             lab.node(victim).thawAgent();
             lab.awaitStatus(
@@ -147,7 +147,7 @@ class LeaseLabTest {
     }
 
     private int heldTimes(String node) {
-        return lab.node(node).guardLog().split("held paused, because the node's lease", -1).length - 1;
+        return lab.node(node).guardLog().split("is paused, because the node's lease", -1).length - 1;
     }
 
     private void awaitAllRunningElsewhere(String victim) {

@@ -103,7 +103,7 @@ class ManyGuestsLabTest {
         cluster.drover("vm", "add", "--all", "--yes");
         return cluster.log("node1")
                 .lines()
-                .filter(line -> line.endsWith(": is protected"))
+                .filter(line -> line.endsWith(": is highly available"))
                 .count();
     }
 

@@ -105,12 +105,12 @@ class UsualMistakesLabTest {
     }
 
     private void migrationOfAVmThatCannotMoveLive() {
-        assertThat(said(REFUSED, "vm migrate old --to node3")).contains("cannot move live", "--type restart");
+        assertThat(said(REFUSED, "vm migrate old --to node3")).contains("cannot be live migrated", "--type restart");
         said(0, "vm migrate old --to node3 --type restart --wait");
     }
 
     private void drainOfAVmThatCannotMoveLive() {
-        assertThat(said(1, "node drain node3 --wait")).contains("cannot move live", "--force");
+        assertThat(said(1, "node drain node3 --wait")).contains("cannot be live migrated", "--force");
         said(0, "node drain node3 --wait --force --to node1");
     }
 

@@ -105,7 +105,7 @@ class WitnessLabTest {
 
         Command.Result drain = lab.drover("node", "drain", WITNESS, "--yes");
         assertThat(drain.code()).as(drain.all()).isEqualTo(3);
-        assertThat(drain.err()).contains("it is a witness: it runs no VMs");
+        assertThat(drain.err()).contains("it is a witness, which runs no VMs");
         Command.Result migrate = lab.drover("vm", "migrate", "vm1", "--to", WITNESS, "--yes");
         assertThat(migrate.code()).as(migrate.all()).isEqualTo(3);
         assertThat(migrate.err()).contains(WITNESS + ": is a witness");

@@ -155,7 +155,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     private List<String> revoke(RequestContext context, List<Line> lines, List<Line> lockOuts) throws IOException {
         List<String> effects = lines.stream()
                 .map(line -> line.loginRole().isPresent()
-                        ? line.name() + " is logged out of the page"
+                        ? line.name() + " is logged out of the web UI"
                         : describe(line) + " is revoked")
                 .distinct()
                 .collect(Collectors.toCollection(ArrayList::new));
@@ -164,7 +164,8 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
                     .toList());
             effects.forEach(effect -> audit(context, effect));
             if (!exchange.run()) {
-                effects.add("only " + keys.subject().name() + " knows so far; repeat this on another node");
+                effects.add("only " + keys.subject().name()
+                        + " has this change so far; repeat the command on another node");
             }
         }
         return effects;

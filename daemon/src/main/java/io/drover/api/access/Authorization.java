@@ -142,7 +142,7 @@ public final class Authorization implements ServerInterceptor {
     private static <Q> Q attributed(Q request, CertificateSubject caller) throws StatusException {
         Optional<String> other = sendingNode(request).filter(node -> !node.equals(caller.name()));
         if (other.isPresent()) {
-            throw denied(caller.name() + " may not speak for node " + other.get());
+            throw denied(caller.name() + " may not act on behalf of node " + other.get());
         }
         if (caller.role() != AccessRole.AGENT && request instanceof Message message) {
             FieldDescriptor field = message.getDescriptorForType().findFieldByName("context");

@@ -103,7 +103,7 @@ public final class Directory {
         throw new RequestException(RequestError.of(
                 ErrorKind.UNREACHABLE,
                 NO_LOGIN,
-                "no domain controller can be asked; the agent's log says why",
+                "no domain controller is reachable; the agent's log says why",
                 "get a link from 'drover page' on a host"));
     }
 

@@ -151,7 +151,7 @@ public final class Logins {
         Directory asked = directory.orElseThrow(() -> new RequestException(RequestError.of(
                 ErrorKind.REFUSED,
                 NO_LOGIN,
-                "this host knows no directory",
+                "Active Directory logins are not configured on this host",
                 "get a link from 'drover page' on a host")));
         try {
             return begin(admit(asked.identify(user, password), Optional.empty()), "from " + address);
@@ -190,7 +190,7 @@ public final class Logins {
             begun.keySet().removeIf(line -> !line.expires().isAfter(now()));
             begun.put(login, admission);
         }
-        tell(person, "logs in to the page as " + person.role() + ", " + how);
+        tell(person, "logs in to the web UI as " + person.role() + ", " + how);
         return secret;
     }
 
@@ -204,7 +204,7 @@ public final class Logins {
         Optional<Line> line = certificates.keys().ledger().login(secret).filter(this::lasts);
         if (line.isPresent()) {
             certificates.merge(List.of(line.get().revoked()));
-            tell(personOf(line.get()), "logs out of the page");
+            tell(personOf(line.get()), "logs out of the web UI");
         }
     }
 

@@ -154,8 +154,8 @@ public final class EventJournal implements AutoCloseable {
                 throw new RequestException(RequestError.of(
                         ErrorKind.REFUSED,
                         "the events of node '" + origin + "' cannot be followed",
-                        FOLLOWERS_MAX + " follow them already",
-                        "ask another node, or end one of the others"));
+                        FOLLOWERS_MAX + " clients are already following them",
+                        "ask another node, or close one of those clients"));
             }
             EventFollower follower = new EventFollower(backlog(backlog), available, followers::remove);
             followers.add(follower);

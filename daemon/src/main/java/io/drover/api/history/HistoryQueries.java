@@ -222,7 +222,7 @@ public final class HistoryQueries {
         try {
             return name.isEmpty() ? ZoneOffset.UTC : ZoneText.parse(name);
         } catch (IllegalArgumentException e) {
-            throw mistake("'" + name + "' is no time zone");
+            throw mistake("'" + name + "' is not a time zone");
         }
     }
 

@@ -68,7 +68,7 @@ public final class PageServer implements AutoCloseable {
         } catch (IOException | IllegalArgumentException e) {
             throw new RequestException(RequestError.of(
                     ErrorKind.FAILED,
-                    "cannot serve pages on " + address.getHostString() + ":" + address.getPort(),
+                    "cannot serve the web UI on " + address.getHostString() + ":" + address.getPort(),
                     String.valueOf(e.getMessage()),
                     "set http in the configuration file to a free port of this machine",
                     "stop the program that listens there"));

@@ -70,7 +70,7 @@ final class Router implements HttpHandler {
                     places.release();
                 }
             } else {
-                answer(exchange, refusal(exchange, 503, "busy with answers that are not read; try again"));
+                answer(exchange, refusal(exchange, 503, "too many responses are waiting for slow clients; try again"));
             }
         }
     }

@@ -41,7 +41,7 @@ record Visitor(String name, AccessRole role, String limit, boolean hasLogin, Boo
         return new Visitor(
                 addressOf(exchange),
                 isLocal ? AccessRole.ADMINISTRATOR : AccessRole.VIEWER,
-                "without TLS, changes are taken only from the agent's own host, at localhost or an IP address",
+                "without TLS, changes are accepted only from the agent's own host, at localhost or an IP" + " address",
                 false,
                 () -> true);
     }

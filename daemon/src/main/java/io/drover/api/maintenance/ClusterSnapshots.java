@@ -37,7 +37,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** Reads what a maintenance run needs from the status of any release. Pure. */
+/** Builds the snapshot that a rolling update needs from the status of any release. Pure. */
 public final class ClusterSnapshots {
     private static final EnumMapping<NodeState, io.drover.proto.v1.NodeState> STATES =
             new EnumMapping<>(NodeState.class, io.drover.proto.v1.NodeState.class);

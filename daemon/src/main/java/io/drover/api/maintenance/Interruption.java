@@ -13,7 +13,7 @@ public record Interruption(String effect, MaintenanceRecord next) {
     /** Makes a run stop once its current host is back. */
     public static Interruption pause(MaintenanceRecord run) {
         return new Interruption(
-                "pause the run before its next host",
+                "pause the rolling update before its next host",
                 run.toBuilder().setPaused(true).build());
     }
 
@@ -22,8 +22,9 @@ public record Interruption(String effect, MaintenanceRecord next) {
         MaintenanceRecord.Builder next =
                 run.toBuilder().clearPending().clearRunner().clearPaused();
         if (!MaintenanceCodec.fromProto(run).isBeforeCommand()) {
-            next.putFailed(run.getPending(0), "the run was cancelled; it stays drained");
+            next.putFailed(run.getPending(0), "the rolling update was cancelled; the host stays drained");
         }
-        return new Interruption("end the run without " + String.join(", ", run.getPendingList()), next.build());
+        return new Interruption(
+                "end the rolling update without " + String.join(", ", run.getPendingList()), next.build());
     }
 }

@@ -8,7 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 
-/** Carries notifications to one target. For one thread at a time. */
+/** Sends notifications to one target. For one thread at a time. */
 public interface NotificationSender {
     /** How long a server may take for each step. */
     Duration STEP_TIMEOUT = Duration.ofSeconds(15);

@@ -18,8 +18,8 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * What one target has been told, and which agents tell it. Both are on the notice board. For outages of the board, a
- * file keeps the agents and what has been told meanwhile. Blocks; for one thread.
+ * What one target was notified of, and which agents notify it. Both are on the notice board. For outages of the board, a
+ * file keeps the agents and what has been sent meanwhile. Blocks; for one thread.
  *
  * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless they would find the
  * fault's kind and subject in that text, both follow after tabs. The file has a line with the agents, then the same.
@@ -60,7 +60,7 @@ public final class NotifiedFaults {
             unsharedOver.clear();
             return true;
         } catch (IOException e) {
-            LOG.debug("the notice board does not answer", e);
+            LOG.debug("the cluster database does not answer", e);
             return false;
         } finally {
             save();

@@ -146,7 +146,7 @@ public final class Notifier {
             agent.attempted(false);
             notBefore = agent.now().plus(RETRY.after(++failures));
             if (failures == 1) {
-                tell(Severity.WARNING, "is not notified: " + e.getMessage() + "; the attempts go on");
+                tell(Severity.WARNING, "is not notified: " + e.getMessage() + "; Drover keeps trying");
             }
             return;
         }

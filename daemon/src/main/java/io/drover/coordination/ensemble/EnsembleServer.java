@@ -166,7 +166,7 @@ public final class EnsembleServer {
     }
 
     private static void exitOnDiskError(IOException error) {
-        LOG.error("disk error, the server ends so that it cannot go on with a hole in its log: {}", error.getMessage());
+        LOG.error("disk error; the server exits so that its transaction log has no gap: {}", error.getMessage());
         // exit() would run shutdown hooks that wait for threads this error has stopped.
         Runtime.getRuntime().halt(EXIT_DISK_ERROR);
     }

@@ -90,7 +90,7 @@ public final class ServerOffers {
             Thread.currentThread().interrupt();
             throw new IOException("interrupted", e);
         } catch (ExecutionException | TimeoutException e) {
-            throw new IOException("the records cannot be read", e);
+            throw new IOException("the cluster database cannot be read", e);
         }
     }
 }

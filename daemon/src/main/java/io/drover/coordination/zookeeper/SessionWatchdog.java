@@ -41,7 +41,7 @@ final class SessionWatchdog {
     }
 
     private void replaceClient() {
-        LOG.debug("ZooKeeper has long not answered, so the client is replaced");
+        LOG.debug("ZooKeeper has not answered for a long time, so the client is replaced");
         try {
             client.curator().getZookeeperClient().reset();
         } catch (Exception e) {

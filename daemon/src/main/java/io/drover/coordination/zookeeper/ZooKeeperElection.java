@@ -115,7 +115,7 @@ final class ZooKeeperElection implements Election {
                 .thenAccept(found -> found.filter(
                                 stored -> new String(stored.bytes(), StandardCharsets.UTF_8).equals(leader.value()))
                         .ifPresent(stored -> {
-                            LOG.info("node {} takes the lead from {}, which is silent", self, leader);
+                            LOG.info("node {} replaces the coordinator {}, which is unresponsive", self, leader);
                             var unusedRemoval = client.delete(place, -1);
                         }));
     }
@@ -153,7 +153,7 @@ final class ZooKeeperElection implements Election {
                     @Override
                     public void notLeader() {
                         if (latch == opened) {
-                            resign("the connection to ZooKeeper is not sure any more");
+                            resign("the connection to ZooKeeper was interrupted");
                         }
                     }
                 },

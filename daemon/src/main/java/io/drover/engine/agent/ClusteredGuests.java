@@ -117,12 +117,13 @@ final class ClusteredGuests {
             return Optional.empty();
         }
         if (record.spec().isUnleased() && isToBeCovered(record.spec()) && core.isPlacedHere(seen)) {
-            return Optional.of(new Duty.Store(record.withSpec(record.spec().withUnleased(false)), "is protected"));
+            return Optional.of(
+                    new Duty.Store(record.withSpec(record.spec().withUnleased(false)), "is highly available"));
         }
         if (standsDown && !record.spec().isUnleased() && core.isPlacedHere(seen)) {
             return Optional.of(new Duty.Store(
                     record.withSpec(record.spec().withUnleased(true).withLeaseSuspended(true)),
-                    "runs on unprotected until the agent of " + core.self + " is back"));
+                    "keeps running, but cannot fail over until the agent of " + core.self + " is back"));
         }
         // If somebody moved it back while this host is cut off, it would be paused for nothing.
         boolean isGone = core.followsOthers()

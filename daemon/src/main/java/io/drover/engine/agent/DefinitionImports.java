@@ -11,9 +11,9 @@ import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmRecord;
 
 /**
- * The new owner's side of a takeover: it copies the definition, records the copy, and only then imports it. The record
- * comes first because an imported VM may merge its disks, which outdates the old definition. {@link Retirements} has the
- * old host's side.
+ * The new owner's side of a failover: it copies the VM configuration, records the copy, and only then imports it.
+ * The record comes first because an imported VM may merge its disks, which outdates the old configuration. {@link
+ * Retirements} has the old host's side.
  */
 final class DefinitionImports {
     /** After so many tries, about 15 s, a host that has the definition open is not going to hand it over. */
@@ -38,7 +38,7 @@ final class DefinitionImports {
         if (copy != null && copy.source().equals(definition)) {
             return new Duty.Store(
                     record.withSpec(record.spec().withDefinition(copy.target())),
-                    "has its definition copied to " + copy.target());
+                    "has its configuration copied to " + copy.target());
         }
         boolean awaitsHandOver = !isFailedOver(record) && vm.startWait.tries() < TRIES_FOR_HAND_OVER;
         boolean mayRename = core.settings.featureLevel() >= FeatureLevel.MOVED_STATE_FILES;
@@ -63,7 +63,7 @@ final class DefinitionImports {
                 && DefinitionPath.of(definition).isPresent();
     }
 
-    /** Notes the result of a takeover, unless the record has changed hands since it was asked for. */
+    /** Records the result of an import, unless the VM has changed owners since it was requested. */
     void done(TrackedVm vm, DefinitionImport.Result result) {
         DefinitionImport asked = vm.ownership().requestedImport;
         if (asked == null) {

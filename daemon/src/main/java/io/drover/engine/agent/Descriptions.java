@@ -115,17 +115,18 @@ public final class Descriptions {
         if (after.degree() != before.degree()) {
             return after.traits()
                     .pin()
-                    .map(mobilityLimit ->
-                            "is only " + Words.of(after.degree()) + " now, because " + mobilityLimit.text())
-                    .orElse("can be " + Words.of(after.degree()) + " again");
+                    .map(mobilityLimit -> "has its protection level limited to '" + Words.of(after.degree())
+                            + "', because " + mobilityLimit.text())
+                    .orElse("can have the protection level '" + Words.of(after.degree()) + "' again");
         }
         boolean isStatic = after.traits().startupMemory() == 0;
         if (after.cpus() != before.cpus() || (isStatic && after.memory() != before.memory())) {
-            return "has " + ByteCount.text(after.memory()) + " and " + after.cpus() + " processors, as its host says";
+            return "has " + ByteCount.text(after.memory()) + " and " + after.cpus()
+                    + " processors, as reported by its host";
         }
         if (!before.definition().isEmpty() && !after.definition().equals(before.definition())) {
             return "has its files in another place: " + after.definition();
         }
-        return before.traits().isKnown() || after.traits().isKnown() ? "" : "has its definition recorded";
+        return before.traits().isKnown() || after.traits().isKnown() ? "" : "has its configuration recorded";
     }
 }

@@ -193,7 +193,7 @@ public final class Duties {
             VmRecord off = record.withDesired(DesiredState.OFF).stopped(self);
             return Optional.of(new Duty.Store(
                     hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
-                    "was shut down from inside or at its host, and stays off"));
+                    "was shut down from inside the guest or on its host, and stays off"));
         }
         if (!settings.failover().isArmed(now)) {
             // The operator who disarmed the cluster may have turned the guest off manually.

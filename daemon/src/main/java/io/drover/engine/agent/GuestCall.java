@@ -46,7 +46,7 @@ public record GuestCall(
         /** Turns the guest off as its record requests. */
         TURN_OFF(NONE, "is turned off", "could not be turned off"),
         /** Turns off an unresponsive guest. That counts as a failure, so it restarts within its limits. */
-        RESET(NONE, "is silent, and is reset", "could not be reset"),
+        RESET(NONE, "is unresponsive, and is reset", "could not be reset"),
         /** Saves the guest as its record requests. */
         SAVE(NONE, "is saved", "could not be saved"),
 
@@ -73,11 +73,11 @@ public record GuestCall(
         /** The same for a VM that no other host starts, although it may never have run from its new definition. */
         RETIRE_TO_START(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
         /** Finds the VM's definition, in case a restore or a rollback has removed the one on record. */
-        LOCATE(LEASE, "", "has a definition that could not be found"),
+        LOCATE(LEASE, "", "has a configuration that could not be found"),
         /** Moves a running VM's definition into a folder of its own. */
-        SEPARATE(LEASE, "", "its definition could not be moved away from another host's stale registration"),
+        SEPARATE(LEASE, "", "its configuration could not be moved away from another host's stale registration"),
         /** Deletes the files that earlier failovers of a running VM left behind. */
-        TIDY(LEASE, "", "what its failovers have left could not be cleared away"),
+        TIDY(LEASE, "", "has files or checkpoints from earlier failovers that could not be cleaned up"),
         /** Has the file servers close the files that the VM's fenced host holds open. */
         CLOSE_HANDLES(LEASE, "", "could not be closed"),
         /** The same, but only on the servers that have a WinRM address in the agent's configuration. */

@@ -30,7 +30,7 @@ final class HostRestart {
             return Optional.empty();
         } else if (core.bootedAt.isAfter(actedAt.get())) {
             return Optional.of(new Duty.Store(
-                    record.wentDownWith(core.self), "went down with " + core.self + ", and is to run again"));
+                    record.wentDownWith(core.self), "went down with " + core.self + ", and will be restarted"));
         } else if (core.isHostLeaving) {
             // The shutdown began in time, but its drain can take longer.
             return Optional.empty();

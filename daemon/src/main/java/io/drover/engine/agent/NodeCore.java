@@ -318,7 +318,7 @@ public final class NodeCore {
         if (isRevoked || (isFenced && core.lease.isHeld())) {
             core.lease.leave();
             core.decide(new NodeDecision.Rejoin(
-                    isRevoked ? "the voters have ended its lease" : "the cluster has taken it for dead"));
+                    isRevoked ? "the voters have revoked its lease" : "the cluster has declared it down"));
         }
     }
 
@@ -374,7 +374,7 @@ public final class NodeCore {
     /** Returns why the node cannot receive a guest now, or empty if it can. */
     public Optional<String> notReceiving() {
         if (!core.isFollowing) {
-            return Optional.of("it has not read yet what it owns");
+            return Optional.of("it has not yet read which VMs it owns");
         }
         return core.lease.isLeaving() ? Optional.of("it is about to rejoin") : Optional.empty();
     }

@@ -155,7 +155,7 @@ final class OutsideActs {
             return asFinder(vm, record);
         } else if (phase.nodes().contains(core.self)) {
             return phase instanceof Phase.Assigned && record.spec().isWatched()
-                    ? store(record.stopped(core.self), "is not started, because it is only watched")
+                    ? store(record.stopped(core.self), "is not started, because it is only monitored")
                     : Optional.empty();
         } else if (phase instanceof Phase.Placed && mayHaveCrashedOnArrival(core, vm)) {
             // If it were handed back, its owner could not tell it from a VM that a backup has restored.
@@ -200,7 +200,7 @@ final class OutsideActs {
             // A guest that stands still has older memory than the one that somebody has started in its place.
             return vm.is(GuestState.RUNNING) && !vm.is(Vitals.STALLED)
                     ? store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder)
-                    : store(record.stopped(core.self), "is given up by " + core.self + ", because it is on " + finder);
+                    : store(record.stopped(core.self), "is released by " + core.self + ", because it is on " + finder);
         }
         if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
             return Optional.of(new Duty.Store(
@@ -228,18 +228,18 @@ final class OutsideActs {
 
     private Optional<Duty> watch(TrackedVm vm, VmRecord record) {
         if (vm.isOff()) {
-            return store(record.withDesired(DesiredState.OFF).stopped(core.self), "is off, and is only watched");
+            return store(record.withDesired(DesiredState.OFF).stopped(core.self), "is off, and is only monitored");
         }
         return Duties.isToRun(record)
                 ? LEAVE_ALONE
                 : store(
                         record.withDesired(DesiredState.RUNNING).withoutStopRequest(),
-                        "is not stopped, because it is only watched");
+                        "is not stopped, because it is only monitored");
     }
 
     private Optional<Duty> saved(TrackedVm vm, VmRecord record) {
         if (record.has(Kind.SAVED) && vm.suspension.isSavedForLease()) {
-            return store(record.withoutOutsideAct(), "was saved for the lease, and is to run again");
+            return store(record.withoutOutsideAct(), "was saved by self-fencing, and will be restored");
         } else if (record.has(Kind.SAVED)) {
             vm.suspension.forgetWhoSaved();
             return Duties.isToRun(record) ? LEAVE_ALONE : Optional.empty();
@@ -247,7 +247,7 @@ final class OutsideActs {
         return vm.suspension.isSavedByOthers() && core.followsOthers() && Duties.isToRun(record)
                 ? store(
                         record.withOutsideAct(Kind.SAVED, core.self, core.now),
-                        "was saved by somebody else, and stays so")
+                        "was saved outside Drover, and stays saved")
                 : Optional.empty();
     }
 

@@ -16,7 +16,7 @@ final class OwnershipState {
     /** The VM's current problem on this node, for people; empty if it has none. */
     String trouble = "";
 
-    /** The takeover that was asked for last; null if none was. */
+    /** The import that was requested last; null if there was none. */
     @Nullable
     DefinitionImport requestedImport;
 

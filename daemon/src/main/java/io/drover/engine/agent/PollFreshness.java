@@ -1,6 +1,6 @@
 package io.drover.engine.agent;
 
-/** Whether what polls and surveys have shown of a guest still holds. It compares the ids of requests. */
+/** Whether the last poll and survey of a guest are still current. It compares the ids of requests. */
 final class PollFreshness {
     enum State {
         /** Nothing has been done to the guest since the last poll. */

@@ -108,7 +108,8 @@ final class RecordReads {
                         Severity.INFO,
                         EventKind.VM_APPEARED,
                         vm.id,
-                        "is new on " + core.self + ", and not protected; to add it: drover vm add " + vm.id.argument());
+                        "is new on " + core.self + ", and not highly available; to add it: drover vm add "
+                                + vm.id.argument());
             }
             clustered.hasNoRecord(vm);
         }

@@ -84,7 +84,7 @@ final class Recoveries {
         tell(
                 vm,
                 Severity.WARNING,
-                "its interrupted move is settled: " + write.next().phase().text());
+                "its interrupted move is resolved: " + write.next().phase().text());
         // Otherwise, including when the lease was lost meanwhile, the next poll and the record decide what follows.
         if (write.isResuming()
                 && core.lease.mayBegin()

@@ -37,7 +37,7 @@ final class RemovedGuests {
         } else if (core.lease.mayBegin()) {
             vm.known.letGo();
             GuestCall call = GuestCall.of(isSaved ? GuestCall.Kind.RESTORE : GuestCall.Kind.RESUME);
-            actions.call(vm, call.reportedAs("is no longer in the cluster, and runs on"));
+            actions.call(vm, call.reportedAs("is no longer in the cluster, and keeps running"));
         }
     }
 }

@@ -12,7 +12,7 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The old host's side of a takeover: it turns off what is left of the guest, and removes its registration. Whether that
+ * The old host's side of a failover: it turns off what is left of the guest, and removes its registration. Whether that
  * removal is safe is for the hypervisor's adapter to find out, so it is simply tried again and again.
  */
 final class Retirements {
@@ -78,7 +78,8 @@ final class Retirements {
                 .movedDefinition()
                 .map(moved -> DefinitionPath.isEarlier(record.spec().definition(), moved)
                         ? new Duty.Store(
-                                record.withSpec(record.spec().withDefinition(moved)), "has its definition at " + moved)
+                                record.withSpec(record.spec().withDefinition(moved)),
+                                "has its configuration at " + moved)
                         : new Duty.LeaveAlone());
     }
 

@@ -162,7 +162,7 @@ final class TrackedVm {
 
     private String ending() {
         if (reset.isBegun()) {
-            return "it was silent, and has been reset";
+            return "it was unresponsive, and has been reset";
         }
         return guest() == null ? "" : guest().message();
     }

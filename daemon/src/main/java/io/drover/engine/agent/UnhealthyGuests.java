@@ -6,7 +6,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import java.util.Optional;
 
-/** What a node does about its own guests that are silent or stalled. */
+/** What a node does about its own guests that are unresponsive or Paused-Critical. */
 final class UnhealthyGuests {
 
     private final CoreState core;

@@ -38,7 +38,7 @@ final class UnrecordedRestarts {
                     Severity.WARNING,
                     EventKind.VM_CRASHED,
                     vm.id,
-                    "was found not running, and is restarted although the records cannot be reached");
+                    "was found not running, and is restarted although the cluster database cannot be reached");
             vm.warmUp.starts();
             actions.call(vm, GuestCall.of(GuestCall.Kind.START));
         }

@@ -42,7 +42,7 @@ public final class ServerHealth {
             warning = Optional.of(new ProbeStatus(
                     "zookeeper:server",
                     HealthLevel.WARNING,
-                    "its ZooKeeper server does not serve; see zookeeper/server.log in the data folder",
+                    "its ZooKeeper server is not serving requests; see zookeeper/server.log in the data folder",
                     now));
         }
     }

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** What a maintenance run sees of its cluster.  */
+/** The state of the cluster on which a rolling update bases its next step. */
 public sealed interface ClusterSnapshot {
     /** No agent answers. */
     record Unseen(String why) implements ClusterSnapshot {}

@@ -26,8 +26,9 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     /** Returns why the host must not be drained, updated or rebooted now. */
     Optional<Holdup> holdup() {
         if (cluster.isStopped() || !cluster.isArmed()) {
-            return Optional.of(
-                    new Holdup(Kind.ADMINISTRATOR, "the cluster is " + (cluster.isStopped() ? "stopped" : "disarmed")));
+            return Optional.of(new Holdup(
+                    Kind.ADMINISTRATOR,
+                    cluster.isStopped() ? "the cluster is stopped" : "automatic failover is suspended"));
         } else if (isAway()) {
             return Optional.of(new Holdup(Kind.HOST, condition()));
         }
@@ -68,7 +69,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     /** A fault that all hosts share, such as a file server outage, closes none of them, but migrations would meet it. */
     private Optional<Holdup> lackOfHealthyHosts() {
         return otherHosts().filter(other -> other.state() == NodeState.UP).allMatch(Node::hasCriticalProbe)
-                ? Optional.of(new Holdup(Kind.CAPACITY, "every other host in service has a critical probe"))
+                ? Optional.of(new Holdup(Kind.CAPACITY, "every other host in service has a critical health check"))
                 : Optional.empty();
     }
 
@@ -92,7 +93,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
                         .map(vm -> new Holdup(
                                 Kind.CAPACITY,
                                 "node " + other.id() + (isMissing(other) ? " is missing" : " takes no VMs")
-                                        + ", and VM " + vm.name() + " finds no room without " + node)));
+                                        + ", and VM " + vm.name() + " finds no capacity without " + node)));
     }
 
     private static boolean isMissing(Node other) {

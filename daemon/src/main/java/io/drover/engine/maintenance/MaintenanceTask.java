@@ -1,6 +1,8 @@
 package io.drover.engine.maintenance;
 
-/** One of a run's two commands. Only whoever runs them knows their text, which may hold secrets. */
+/**
+ * One of a rolling update's two commands. Only the process that runs them knows their text, which may hold secrets.
+ */
 public enum MaintenanceTask {
     COMMAND,
     REBOOT_COMMAND;

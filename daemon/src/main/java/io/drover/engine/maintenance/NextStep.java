@@ -85,7 +85,7 @@ public final class NextStep {
         } else if (!seen.run().runner().equals(run.record().runner())) {
             // A busy coordinator may answer with a status from before this leader took the run up.
             return seen.run().revision() < run.record().revision()
-                    ? await(new Holdup(Kind.COORDINATOR, "the cluster does not show the run"))
+                    ? await(new Holdup(Kind.COORDINATOR, "the cluster status does not show the rolling update"))
                     : new End(Ending.TAKEN_AWAY, "");
         }
         catchUp(seen.run());
@@ -292,8 +292,8 @@ public final class NextStep {
             remember(turn().withNeedsReboot(true));
             return run.record().incarnation() == 0 ? work() : store(run.record().withIncarnation(0));
         }
-        return fail(task.text() + " " + exit.text() + (exit.asksForReboot() ? ", which asks for --reboot-command" : "")
-                + "; the run does not resume the host");
+        return fail(task.text() + " " + exit.text() + (exit.asksForReboot() ? ", which requires --reboot-command" : "")
+                + "; the rolling update does not resume the host");
     }
 
     /** Returns empty once the host is in service with its VMs, or if an administrator has paused it. */

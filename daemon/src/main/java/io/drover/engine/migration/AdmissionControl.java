@@ -111,7 +111,7 @@ public final class AdmissionControl {
             return staleBecause("the two hosts have read different versions of the VM's record");
         }
         if (seen.lastMigration().filter(result -> isNoteOf(phase, result)).isPresent()) {
-            return staleBecause("this attempt has been given up already");
+            return staleBecause("this attempt has already been abandoned");
         }
         return Optional.empty();
     }

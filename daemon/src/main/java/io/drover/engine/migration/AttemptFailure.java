@@ -12,7 +12,7 @@ import io.drover.model.vm.MigrationResult;
  */
 public record AttemptFailure(MigrationResult.Outcome outcome, String reason, String remedy, boolean isRetryable) {
     /** The default remedy for a guest that neither host has. */
-    static final String SEE_BOTH_HOSTS = "see what both hosts log about it before it is moved again";
+    static final String SEE_BOTH_HOSTS = "check the logs of both hosts before you move the VM again";
 
     /** A failure that a retry might avoid. */
     public static AttemptFailure failed(String reason, String remedy) {

@@ -52,8 +52,8 @@ final class MigrationText {
         if (result.outcome() == MigrationResult.Outcome.LOST) {
             return attempt.reason(
                     Severity.ERROR,
-                    "was lost on its way from " + result.source() + " to " + result.target() + ": " + result.reason()
-                            + remedy);
+                    "was lost during its migration from " + result.source() + " to " + result.target() + ": "
+                            + result.reason() + remedy);
         }
         return attempt.reason(
                 result.outcome() == MigrationResult.Outcome.FAILED ? Severity.WARNING : Severity.INFO,

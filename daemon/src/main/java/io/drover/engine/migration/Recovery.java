@@ -133,7 +133,7 @@ public final class Recovery {
         }
         if (is(guest, GuestState.PAUSED)) {
             return situation.isSending()
-                    ? new Wait("the guest is held for the last part of its copy")
+                    ? new Wait("the guest is paused for the final phase of the migration")
                     : takeBack(attempt, record, false, failed("the guest is paused (expected: running)"));
         }
         if (attempt.isLost(record)) {
@@ -145,12 +145,13 @@ public final class Recovery {
                     : takeBackNothing(attempt, record);
         }
         if (is(guest, GuestState.DEPARTED)) {
-            return new Wait("the guest has left; " + attempt.migrating().target() + " commits, or says that it cannot");
+            return new Wait("the guest has left; waiting for "
+                    + attempt.migrating().target() + " to confirm or reject its arrival");
         }
         return situation.isNew()
                 ? takeBack(attempt, record, false, failed("there is no running guest to send"))
-                : new Wait(
-                        "the guest is not here; " + attempt.migrating().target() + " commits, or says that it cannot");
+                : new Wait("the guest is not here; waiting for "
+                        + attempt.migrating().target() + " to confirm or reject its arrival");
     }
 
     private static Verdict asTarget(Attempt attempt, VmRecord record, Situation situation) {
@@ -165,7 +166,7 @@ public final class Recovery {
             // one the source may run the guest. The note lets the source take it back either way.
             return isWaitingForAtomic
                     ? new Wait("the guest is still being received, or is about to run")
-                    : new Destroy("it is left of a move that was not completed");
+                    : new Destroy("it is left over from an incomplete migration");
         }
         if (attempt.hasNote(record)) {
             return new Wait(attempt.migrating().source() + " takes the guest back");

@@ -355,7 +355,7 @@ public final class SourceMigration extends MigrationSide {
         if (state == State.SENDING) {
             state = State.LOOKING;
             act(GuestAct.LOOK);
-            tell(Severity.WARNING, "the hypervisor cannot say where the guest is (" + reason + "); looking");
+            tell(Severity.WARNING, "the hypervisor cannot say where the guest is (" + reason + "); checking");
         }
     }
 
@@ -445,7 +445,7 @@ public final class SourceMigration extends MigrationSide {
             read();
             retryLater();
         } else {
-            takeBack(false, terms.isAtomic() ? vanished() : endingOr("the guest was held here when its move failed"));
+            takeBack(false, terms.isAtomic() ? vanished() : endingOr("the guest was paused here when its move failed"));
         }
     }
 
@@ -523,7 +523,7 @@ public final class SourceMigration extends MigrationSide {
         act(GuestAct.TURN_OFF);
         tell(
                 Severity.ERROR,
-                "the guest executes on " + attempt.self() + " but the record says that "
+                "the guest is running on " + attempt.self() + " but the record says that "
                         + record.phase().text() + ": turning it off here");
     }
 

@@ -238,7 +238,7 @@ public final class TargetMigration extends MigrationSide {
 
     private void timer() {
         if (state == State.RECEIVING && isExpired()) {
-            String text = "nothing heard from node " + attempt.migrating().source() + " for "
+            String text = "no message from node " + attempt.migrating().source() + " for "
                     + terms.promiseExpiry().toSeconds() + " s";
             ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "check its migration network")));
             tell(Severity.WARNING, text + ": its memory is no longer reserved");
@@ -420,7 +420,7 @@ public final class TargetMigration extends MigrationSide {
     }
 
     private void giveUp() {
-        String text = "this attempt has been given up: the record says that "
+        String text = "this attempt has been abandoned: the record says that "
                 + record.phase().text();
         ending = ending.or(() -> Optional.of(AttemptFailure.failed(text, "")));
         discard();
@@ -453,7 +453,7 @@ public final class TargetMigration extends MigrationSide {
     }
 
     private void turnOff() {
-        String text = "the guest executes on " + attempt.self() + " but the record says that "
+        String text = "the guest is running on " + attempt.self() + " but the record says that "
                 + record.phase().text() + ": turning it off here";
         ending = Optional.of(AttemptFailure.failed(text, ""));
         state = State.TURNING_OFF;

@@ -65,7 +65,7 @@ final class Layout {
                 return host;
             }
         }
-        throw new IllegalArgumentException("no open host " + id);
+        throw new IllegalArgumentException("no available host " + id);
     }
 
     /** Returns the free bytes of all open hosts together. */

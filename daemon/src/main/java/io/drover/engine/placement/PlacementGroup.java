@@ -9,11 +9,11 @@ import java.util.Set;
 /**
  * VMs that are placed on one node together: a group formed by a rule, or a single VM.
  *
- * @param movers the VMs that need capacity there, unless they already have it; the first names the party
+ * @param movers the VMs that need capacity there, unless they already have it; the first names the group
  * @param companions the group's VMs that stay put; nodes with more of them are preferred
  */
 public record PlacementGroup(List<VmSpec> movers, Set<VmId> companions) {
-    /** The order in which parties get their hosts: by the first VM's priority, then largest first, then by name. */
+    /** The order in which groups get their hosts: by the first VM's priority, then largest first, then by name. */
     public static final Comparator<PlacementGroup> MOST_IMPORTANT_FIRST = (one, other) -> {
         VmSpec first = one.movers.get(0);
         VmSpec second = other.movers.get(0);
@@ -27,7 +27,7 @@ public record PlacementGroup(List<VmSpec> movers, Set<VmId> companions) {
         companions = Set.copyOf(companions);
     }
 
-    /** Returns a party of one ungrouped VM. */
+    /** Returns a group that consists of a single VM. */
     public static PlacementGroup of(VmSpec vm) {
         return new PlacementGroup(List.of(vm), Set.of());
     }
@@ -59,7 +59,7 @@ public record PlacementGroup(List<VmSpec> movers, Set<VmId> companions) {
         return false;
     }
 
-    /** Returns the part of the party that a host does not have yet. */
+    /** Returns the part of the group that a host does not have yet. */
     PlacementGroup newTo(Host host) {
         for (VmSpec mover : movers) {
             if (host.vms().contains(mover.id())) {

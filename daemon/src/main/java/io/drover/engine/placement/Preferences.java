@@ -6,7 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 
 /**
- * What one party of VMs prefers, in this order: better health, more companions already there, fewer VMs to move, the
+ * What one group of VMs prefers, in this order: better health, more companions already there, fewer VMs to move, the
  * rules that are not enforced, and a higher rank among the preferred owners. Used by one thread.
  */
 final class Preferences {
@@ -15,14 +15,14 @@ final class Preferences {
     private final Affinity affinity;
     private final List<WideRule> wideRules;
 
-    /** Notes where the party's partners are among all hosts. */
+    /** Notes where the group's partners are among all hosts. */
     Preferences(PlacementGroup group, Collection<Host> hosts, Affinity affinity) {
         this.group = group;
         this.affinity = affinity;
         this.wideRules = WideRule.of(group, hosts, affinity, false);
     }
 
-    /** Returns whether a party that no host has yet cares only about health. */
+    /** Returns whether a group that no host has yet cares only about health. */
     static boolean areNone(PlacementGroup group, Affinity affinity) {
         VmSpec first = group.movers().get(0);
         return group.movers().size() == 1
@@ -31,7 +31,7 @@ final class Preferences {
                 && !affinity.hasPreferences(first.id());
     }
 
-    /** Sorts the hosts that suit the party better first. */
+    /** Sorts the hosts that suit the group better first. */
     Comparator<Host> order() {
         return Comparator.comparing(Host::health)
                 .thenComparingLong(host -> -group.companions().stream()

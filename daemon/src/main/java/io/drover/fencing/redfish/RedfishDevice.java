@@ -123,7 +123,7 @@ public final class RedfishDevice implements FencingDevice {
         ComputerSystem system = new ComputerSystem(path, session.get(path));
         Optional<String> mismatch = system.mismatch(config.identity());
         if (mismatch.isPresent()) {
-            throw new FencingException("not the enrolled system: " + mismatch.get());
+            throw new FencingException("not the configured system: " + mismatch.get());
         }
         return system;
     }
@@ -145,7 +145,8 @@ public final class RedfishDevice implements FencingDevice {
                 .toList();
         if (found.size() != 1) {
             throw new FencingException(found.size() + " of its " + all.size()
-                    + " systems say that they are the enrolled one (expected: one that has " + expected() + "); it has "
+                    + " systems say that they are the configured one (expected: one that has " + expected()
+                    + "); it has "
                     + all.stream()
                             .limit(NAMED_MAX)
                             .map(ComputerSystem::identity)

@@ -12,7 +12,7 @@ public enum Assumption {
     STATE_FILE_SIZE(
             Coverage.REQUIRED,
             "A running VM's .vmrs file is not much larger than its memory.",
-            "A takeover needs more space and time than planned."),
+            "A failover needs more space and time than planned."),
     FILE_RIGHTS(
             Coverage.REQUIRED,
             "An administrator has the right to read the files that Hyper-V creates.",
@@ -20,7 +20,7 @@ public enum Assumption {
     DISK_LOCKED(
             Coverage.REQUIRED,
             "Opening a running VM's disk causes a sharing violation.",
-            "A takeover cannot see that another host still uses the disk."),
+            "A failover cannot see that another host still uses the disk."),
     INSTALL(
             Coverage.REQUIRED,
             "The installer works with a local account and a client certificate.",
@@ -46,7 +46,7 @@ public enum Assumption {
     VM_START(
             Coverage.REQUIRED,
             "A VM can be defined and started through WinRM.",
-            "Drover cannot start VMs, or cannot rehearse."),
+            "Drover cannot start VMs, or cannot run a test failover."),
     POWER_STATES(
             Coverage.REQUIRED,
             "A VM can be paused, resumed, saved, restored and turned off.",
@@ -57,7 +57,7 @@ public enum Assumption {
             "Checkpoints of an interrupted backup stay after a failover."),
     PROBES(
             Coverage.REQUIRED,
-            "The health probes can read capacity, settings, switches, disks and the System log.",
+            "The health checks can read capacity, settings, switches, disks and the System log.",
             "The features that need the missing data are disabled, with a warning."),
     DISK_COUNTERS(
             Coverage.REQUIRED,
@@ -66,7 +66,7 @@ public enum Assumption {
     AGENT_PROTECTS(
             Coverage.REQUIRED,
             "The service forms a cluster, protects a running VM and disables its automatic actions.",
-            "No VM can be protected."),
+            "No VM can be highly available."),
     WORKER_FOUND(
             Coverage.REQUIRED,
             "A VM's vmwp.exe can be identified by the VM's GUID, and terminated.",
@@ -74,28 +74,29 @@ public enum Assumption {
     CRASH_EVENT(
             Coverage.REQUIRED,
             "WMI shows event 14070, with the VM's GUID, when a worker process crashes.",
-            "Drover takes a crash for a shutdown, and does not restart the VM."),
+            "Drover mistakes a crash for a shutdown, and does not restart the VM."),
     CRASH_RESTART(
             Coverage.REQUIRED, "The agent restarts a VM whose worker process has crashed.", "A crashed VM stays off."),
     GUARD_PAUSES(
             Coverage.REQUIRED,
-            "While the agent is frozen, the guard pauses a VM in time.",
+            "While the agent is frozen, the watchdog process pauses a VM in time.",
             "VMs are turned off instead, or may run twice. Raise lease.pauseBefore."),
     GUARD_TERMINATES(
             Coverage.REQUIRED,
-            "With WinRM stopped too, the guard terminates the worker process in time, and it stays ended.",
+            "With WinRM stopped too, the watchdog process terminates the worker process in time, and"
+                    + " Hyper-V does not restart it.",
             "A VM may run twice. Use a fencing device."),
     DEFINITION_READABLE(
             Coverage.REQUIRED,
-            "A registered VM's definition and saved state can be read while Hyper-V has them open.",
+            "A registered VM's configuration and saved state can be read while Hyper-V has them open.",
             "A VM of an isolated host waits until that host is switched off, or its handles are closed."),
     DEFINITION_RELEASED(
             Coverage.REQUIRED,
-            "Once vmms has stopped, a VM's definition can be copied and renamed.",
+            "Once vmms has stopped, a VM's configuration can be copied and renamed.",
             "A host cannot remove a stale registration that has checkpoints."),
     STALE_LISTED(
             Coverage.REQUIRED,
-            "A VM whose definition is missing is still listed, as critical.",
+            "A VM whose configuration is missing is still listed, as critical.",
             "After a failover, the old host cannot take the VM back."),
     STALE_REMOVABLE(
             Coverage.REQUIRED,
@@ -107,8 +108,8 @@ public enum Assumption {
             "Removing it by hand can destroy data. Drover waits until the checkpoints are gone."),
     COPY_STARTS(
             Coverage.REQUIRED,
-            "A copied definition without checkpoints can be imported and started, and uses no old file.",
-            "Failovers fail until a failed rehearsal makes the host import in place."),
+            "A copied configuration without checkpoints can be imported and started, and uses no old" + " file.",
+            "Failovers fail until a failed test failover makes the host import in place."),
     COPY_KEEPS_CHECKPOINTS(
             Coverage.REQUIRED,
             "An imported copy keeps its disks and checkpoints, and they can be applied.",

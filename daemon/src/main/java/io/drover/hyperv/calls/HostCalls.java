@@ -239,7 +239,8 @@ public final class HostCalls {
     }
 
     private static HypervisorException noJob(String what) {
-        return ErrorCodes.exception(what, HypervProblem.INVALID_CALL, "a job was started and not named");
+        return ErrorCodes.exception(
+                what, HypervProblem.INVALID_CALL, "the host started a job but did not return its ID");
     }
 
     /**
@@ -317,7 +318,7 @@ public final class HostCalls {
                     return JobView.GONE;
                 }
                 if (e.kind() == CimException.Kind.CANCELLED || System.nanoTime() > end) {
-                    throw ErrorCodes.exception("cannot see how far a job of the host is", e);
+                    throw ErrorCodes.exception("cannot read the progress of a Hyper-V job", e);
                 }
                 pause("waiting for a job of the host", end);
             }

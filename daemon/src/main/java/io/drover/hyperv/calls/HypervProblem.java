@@ -7,13 +7,13 @@ public enum HypervProblem {
     /** 0x8009030E, 0x8009030D: the source may not act for its caller at the target. */
     AUTH_DELEGATION(
             Kind.FAILED,
-            "the hosts may not act for one another: there are no credentials for the migration",
+            "delegation between the hosts is missing: there are no credentials for the migration",
             "set constrained delegation with any protocol for 'Microsoft Virtual System Migration Service' and 'cifs'"
                     + " between the two computer objects, and Kerberos as authentication of migrations"),
     /** 0x80090322: the name used does not match the host's name. */
     AUTH_SPN(
             Kind.FAILED,
-            "the target's principal name is not right",
+            "the target's service principal name is incorrect",
             "use the target's full name, and check its SPN records with: setspn -L HOST"),
     /** 0x80070005, ReturnValue 32769, HTTP 401. */
     ACCESS_DENIED(
@@ -89,7 +89,7 @@ public enum HypervProblem {
     STORAGE_LOCKED(
             Kind.STORAGE_LOCKED,
             "files of the virtual machine are open elsewhere",
-            "find the host that has it running; a lock is never forced"),
+            "find the host on which the VM is running; Drover never breaks a lock"),
     /** 0xC000A002, 0x80131500: the key protector of a TPM cannot be unwrapped. */
     KEY_MISSING(
             Kind.REFUSED,

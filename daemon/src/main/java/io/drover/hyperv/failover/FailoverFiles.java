@@ -78,7 +78,7 @@ public final class FailoverFiles {
             source = current.get();
             copies.complete(source, monitor);
             return rehearsed == Rehearsed.FAILED
-                    ? new DefinitionImport.Result(source.file(), "this host has failed its rehearsal")
+                    ? new DefinitionImport.Result(source.file(), "this host has failed its test failover")
                     : new DefinitionImport.Result(
                             copies.copy(source, request, host, monitor).file(), "");
         } catch (IOException e) {
@@ -116,7 +116,8 @@ public final class FailoverFiles {
             retired.retireBefore(recorded(vm));
         } catch (IOException e) {
             // That is no reason to keep the VM down. It is tried again once the VM runs.
-            warnings.accept("vm " + vm.id() + ": its earlier definition is not retired yet: " + ShareFailures.text(e));
+            warnings.accept("vm " + vm.id() + ": its earlier configuration is not yet marked as replaced: "
+                    + ShareFailures.text(e));
         }
         try {
             copies.complete(recorded(vm), monitor);
@@ -171,7 +172,7 @@ public final class FailoverFiles {
         String latest = latest(vm, definition);
         if (!latest.equalsIgnoreCase(definition)) {
             throw VmFailures.refused(
-                    "run", vm, "its definition has been replaced by " + latest, "run it on another host");
+                    "run", vm, "its configuration has been replaced by " + latest, "run it on another host");
         }
     }
 
@@ -180,7 +181,7 @@ public final class FailoverFiles {
         try {
             outcome.write(files, copy);
         } catch (IOException e) {
-            warnings.accept("the start from " + copy.folder() + " cannot be noted: " + ShareFailures.text(e));
+            warnings.accept("the start from " + copy.folder() + " cannot be recorded: " + ShareFailures.text(e));
         }
     }
 

@@ -12,7 +12,7 @@ import java.util.UUID;
 import java.util.function.Function;
 
 /**
- * What takeovers need besides the host.
+ * What failovers need besides the host.
  *
  * @param rehearsed what is known of this host with a VM's share
  */

@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** The owner's side of a takeover. See {@link io.drover.hypervisor.HostManagement}. Blocks; thread-safe. */
+/** The owner's side of a failover. See {@link io.drover.hypervisor.HostManagement}. Blocks; thread-safe. */
 public final class HypervFailovers {
 
     private static final String OF_BACKUP = "Microsoft:Hyper-V:Snapshot:Recovery";
@@ -121,7 +121,8 @@ public final class HypervFailovers {
 
     public void separate(VmSpec vm, long generation, String host) {
         if (parts.rehearsed().apply(vm) == Rehearsed.FAILED) {
-            throw new HypervisorException(HypervisorException.Kind.REFUSED, "this host has failed its rehearsal", "");
+            throw new HypervisorException(
+                    HypervisorException.Kind.REFUSED, "this host has failed its test failover", "");
         }
         alone(
                 vm,

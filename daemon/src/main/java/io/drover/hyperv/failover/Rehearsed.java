@@ -5,7 +5,7 @@ public enum Rehearsed {
     /** There has been none. VMs are taken over, and a registration is removed if it has nothing to merge. */
     NEVER,
 
-    /** A takeover or a retirement has gone wrong, so VMs are imported in place. */
+    /** A failover or a retirement has gone wrong, so VMs are imported in place. */
     FAILED,
 
     /** Both have worked. */

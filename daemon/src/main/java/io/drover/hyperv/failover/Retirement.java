@@ -66,7 +66,8 @@ public final class Retirement {
                 .now(guid)
                 .orElse(here.get().isStorageLost() ? parts.known().definitionOf(guid) : "");
         if (!DefinitionPath.areRelated(path, vm.definition())) {
-            throw new HypervisorException(Kind.REFUSED, "it is not known to be of an earlier definition", "");
+            throw new HypervisorException(
+                    Kind.REFUSED, "Drover cannot confirm that it refers to an earlier configuration", "");
         }
         DefinitionPath old = DefinitionPath.of(path).orElseThrow();
         try {

@@ -39,9 +39,10 @@ public record RetirementFindings(
         } else if (stale.isManagedElsewhere()) {
             return hindrance("it is a replica, or a role of a Windows cluster", "remove that first");
         } else if (successor.isEmpty()) {
-            return hindrance("the definition on record is missing, so this may be the only one", "find the VM's files");
+            return hindrance(
+                    "the configuration on record is missing, so this may be the only one", "find the VM's files");
         } else if (mark.isEmpty()) {
-            return hindrance("nothing beside its definition says that it has been replaced", "");
+            return hindrance("its configuration folder has no marker that shows it has been replaced", "");
         } else if (hasFiles && mark.get().areFilesGone()) {
             return hindrance(
                     "somebody has restored its files", "see \"Restore a VM after a failover\" in docs/recovery.md");

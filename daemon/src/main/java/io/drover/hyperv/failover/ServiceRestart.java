@@ -55,7 +55,8 @@ public final class ServiceRestart {
     }
 
     private void renameWithoutService(List<SystemFacts> all) throws IOException {
-        LOG.info("the service vmms is restarted, so that it lets go of the definitions of stale registrations");
+        LOG.info("the service vmms is restarted, so that it releases the configuration files of stale"
+                + " registrations");
         parts.known().serviceMayBeStopped(true);
         try {
             if (service.askToStop() == HostCalls.DONE) {
@@ -84,7 +85,7 @@ public final class ServiceRestart {
             try {
                 parts.known().serviceMayBeStopped(!service.start());
             } catch (IOException e) {
-                LOG.warn("that the service vmms runs cannot be noted: {}", e.toString());
+                LOG.warn("the restart of the service vmms cannot be recorded: {}", e.toString());
             } finally {
                 restarting.unlock();
             }

@@ -174,7 +174,7 @@ public final class DefinitionCopies {
             return false;
         }
         List<Transfer> deferred = new ArrayList<>();
-        // The next takeover counts a checkpoint as fetched if it finds its definition, so that comes last.
+        // The next import counts a checkpoint as fetched if it finds its definition, so that comes last.
         List<Transfer> definitions = new ArrayList<>();
         for (Transfer each : missing) {
             if (VmFiles.isDefinition(each.source())) {

@@ -191,7 +191,7 @@ public final class RetiredDefinitions {
         }
         if (!doomed.isEmpty()) {
             acts.aboutTo(
-                    "its earlier definition in " + definition.folder() + " is deleted", Grounds.DEFINITION_REPLACED);
+                    "its earlier configuration in " + definition.folder() + " is deleted", Grounds.DEFINITION_REPLACED);
             for (String file : doomed) {
                 files.delete(file);
             }

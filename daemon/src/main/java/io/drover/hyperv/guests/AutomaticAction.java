@@ -92,7 +92,7 @@ public enum AutomaticAction {
         String what = "cannot set the " + title() + " of VM '" + here.vm() + "' to nothing";
         if (here.isStorageLost()) {
             throw ErrorCodes.exception(
-                    what + ", it is left as it is, because another host may have its definition",
+                    what + ", it is left as it is, because another host may have its configuration",
                     HypervProblem.STORAGE,
                     "");
         }

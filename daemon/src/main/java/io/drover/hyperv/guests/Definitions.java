@@ -42,7 +42,7 @@ public final class Definitions {
                 Map<String, String> read = read();
                 ids.forEach(id -> known.put(id, read.getOrDefault(id, "")));
             } catch (HypervisorException e) {
-                LOG.debug("where the definitions of VMs are is not known yet: {}", e.getMessage());
+                LOG.debug("the locations of the VM configurations are not known yet: {}", e.getMessage());
             }
         }
         return Map.copyOf(known);
@@ -65,7 +65,7 @@ public final class Definitions {
 
     private Map<String, String> read() {
         Map<String, String> read = new HashMap<>();
-        for (CimInstance row : calls.list("the definitions of VMs", SETTINGS)) {
+        for (CimInstance row : calls.list("the configurations of VMs", SETTINGS)) {
             String id = row.text("VirtualSystemIdentifier").orElse("").toUpperCase(Locale.ROOT);
             if (!id.isEmpty() && row.text("VirtualSystemType").orElse("").equals(REALIZED)) {
                 file(row).ifPresent(file -> read.put(id, file));

@@ -248,7 +248,8 @@ public final class Inventory {
         if (!isHostThere || names.contains("")) {
             throw new HypervisorException(
                     Kind.UNREACHABLE,
-                    WHAT + ": it does not find itself either, as when its service vmms has ended; its VMs may run on",
+                    WHAT + ": the host does not list itself either, so its service vmms has probably stopped; its"
+                            + " VMs may still be running",
                     "start the service on the host: Start-Service vmms");
         }
         // An account without rights in Hyper-V gets no error: it sees the host alone.
@@ -256,7 +257,8 @@ public final class Inventory {
             throw new HypervisorException(
                     Kind.UNREACHABLE,
                     WHAT
-                            + ": it shows neither VMs nor its management service, as to an account without rights; its VMs may run on",
+                            + ": the host lists neither VMs nor its management service, so the account probably lacks"
+                            + " rights; its VMs may still be running",
                     "add the agent's account to the host's group Administrators");
         }
         return rows;

@@ -105,7 +105,7 @@ public final class KnownRegistrations {
         try {
             store();
         } catch (IOException e) {
-            LOG.warn("the definitions of this host's VMs cannot be noted: {}", e.toString());
+            LOG.warn("the configurations of this host's VMs cannot be recorded: {}", e.toString());
         }
     }
 

@@ -98,7 +98,7 @@ public final class Registration {
             throw new HypervisorException(
                     Kind.NO_SUCH_GUEST,
                     "VM '" + vm.id() + "' is not registered on this host, and its identifier is not known",
-                    "take it out with: drover vm remove " + vm.id().argument()
+                    "remove it with: drover vm remove " + vm.id().argument()
                             + ", and add it with its identifier: drover vm add "
                             + vm.id().argument() + " --hypervisor-id GUID");
         }
@@ -115,7 +115,7 @@ public final class Registration {
     }
 
     /**
-     * Registers a VM from the copy that a takeover has made, and from nothing else. See {@link #requireAllIn}. The host
+     * Registers a VM from the copy that a failover has made, and from nothing else. See {@link #requireAllIn}. The host
      * validates a VM when it realizes it, so a job of its own does that only for one that may lack files, or is refused.
      *
      * @param isPlanned whether an earlier try has left a planned VM
@@ -161,7 +161,7 @@ public final class Registration {
                 throw new HypervisorException(
                         Kind.FAILED,
                         "VM '" + vm.id() + "' has its " + kind + " in " + root + " (expected: " + copy.folder() + ")",
-                        "see \"Takeovers\" in docs/hyperv.md");
+                        "see \"How a failover works\" in docs/hyperv.md");
             }
         }
     }
@@ -211,8 +211,9 @@ public final class Registration {
         if (!now.equalsIgnoreCase(place)) {
             throw new HypervisorException(
                     Kind.FAILED,
-                    "the host has the definition of VM '" + vm.id() + "' at " + now + " (expected: " + place + ")",
-                    "move it back with: Move-VMStorage; or else the next host starts the VM from an old definition");
+                    "the host has the configuration of VM '" + vm.id() + "' at " + now + " (expected: " + place + ")",
+                    "move it back with: Move-VMStorage; or else the next host starts the VM from an old"
+                            + " configuration");
         }
     }
 

@@ -64,7 +64,7 @@ public record SystemFacts(
             32773,
             "an export",
             MIGRATING,
-            "a migration that somebody else began",
+            "a migration started outside Drover",
             32776,
             "a backup",
             32777,
@@ -140,7 +140,7 @@ public record SystemFacts(
                 .filter(OPERATIONS::containsKey)
                 .map(OPERATIONS::get)
                 .findFirst()
-                .orElse(isInService ? "a request of somebody else" : "");
+                .orElse(isInService ? "a request made outside Drover" : "");
     }
 
     /** Describes a storage or overall health problem; empty if there is none. */
@@ -151,10 +151,10 @@ public record SystemFacts(
                     ? "its storage cannot be reached: restore the host's access to it"
                     : "Hyper-V cannot open its configuration: the VM has moved to another host, or its files are unavailable";
         } else if (hasCriticalIo()) {
-            return "its disks answer with a critical error (OperationalStatus " + CRITICAL_IO
-                    + "): look at its storage, and whether it is full";
+            return "its disks report a critical error (OperationalStatus " + CRITICAL_IO
+                    + "): check that its storage is available and not full";
         } else if (health >= MAJOR_FAILURE) {
-            return "Hyper-V calls its health critical (HealthState " + health + ")";
+            return "Hyper-V reports its health as critical (HealthState " + health + ")";
         }
         return "";
     }

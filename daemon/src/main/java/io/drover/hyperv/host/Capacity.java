@@ -200,6 +200,6 @@ public final class Capacity {
     }
 
     private static HypervisorException nameless() {
-        return ErrorCodes.exception("the host does not say its name", HypervProblem.INVALID_CALL, "");
+        return ErrorCodes.exception("the host does not report its name", HypervProblem.INVALID_CALL, "");
     }
 }

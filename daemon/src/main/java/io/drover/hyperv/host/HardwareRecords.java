@@ -108,8 +108,8 @@ public final class HardwareRecords {
                 .stream()
                 .flatMap(system -> system.instant("LocalDateTime").stream())
                 .findFirst()
-                .orElseThrow(
-                        () -> ErrorCodes.exception("the host does not say its time", HypervProblem.INVALID_CALL, ""));
+                .orElseThrow(() ->
+                        ErrorCodes.exception("the host does not report its time", HypervProblem.INVALID_CALL, ""));
     }
 
     private List<HostFinding> logged(List<Sign> signs) {

@@ -34,7 +34,7 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
     private static final Duration CHECK = Duration.ofMinutes(2);
     private static final long POLL_NANOS = Duration.ofMillis(250).toNanos();
     private static final int PERCENT = 100;
-    private static final String LET_GO = "this agent has stopped following it, its host goes on with the move";
+    private static final String LET_GO = "this agent has stopped tracking the move, which continues on the host";
 
     final Source source;
     final VmId vm;
@@ -132,8 +132,8 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
             outcome = unclear(isLetGo ? LET_GO : text(e));
         } catch (RuntimeException e) {
             // A caller is still waiting for an outcome, and the VM's location can be checked.
-            LOG.error("vm {}: following its move broke", vm, e);
-            outcome = unclear("following it broke: " + e);
+            LOG.error("vm {}: tracking its move failed", vm, e);
+            outcome = unclear("tracking the move failed: " + e);
         }
         isOver = true; // Set first, so listeners see the outcome in the guest's status too.
         outcome.run();

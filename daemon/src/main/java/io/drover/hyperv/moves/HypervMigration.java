@@ -131,7 +131,8 @@ public final class HypervMigration implements LiveMigration {
     @Override
     public Incoming receive(VmSpec vm) {
         if (awaited.containsKey(vm.id())) {
-            throw VmFailures.refused("receive", vm.id(), "it is awaited already", "discard that copy first");
+            throw VmFailures.refused(
+                    "receive", vm.id(), "this host is already expecting it", "discard that copy first");
         }
         Optional<SystemFacts> here = host.find(vm);
         if (here.isPresent()) {
@@ -212,7 +213,7 @@ public final class HypervMigration implements LiveMigration {
     @Override
     public void fit(VmSpec vm) {
         if (!awaited.containsKey(vm.id())) {
-            throw VmFailures.refused("fit", vm.id(), "it is not awaited here", "start the move again");
+            throw VmFailures.refused("fit", vm.id(), "this host is not expecting it", "start the move again");
         }
         registration.connectPlanned(vm.id(), vm.hypervisorId());
     }
@@ -237,7 +238,8 @@ public final class HypervMigration implements LiveMigration {
         Endpoint target = Endpoint.parse(vm, endpoint);
         SystemFacts now = host.find(vm)
                 .filter(SystemFacts::hasMemory)
-                .orElseThrow(() -> VmFailures.refused("send", vm, "it does not run here", "send a guest that runs"));
+                .orElseThrow(() -> VmFailures.refused(
+                        "send", vm, "it does not run here", "only a running guest can be live migrated"));
         if (isUnderWay(vm) || now.isMigrating()) {
             throw VmFailures.refused("send", vm, "it is being sent already", "wait for that to finish");
         }
@@ -276,9 +278,9 @@ public final class HypervMigration implements LiveMigration {
 
     /** Moves the configuration, state and checkpoints of a VM into a folder, and waits for that. Its disks stay. */
     public void moveDefinition(VmSpec vm, String folder) {
-        SystemFacts now = host.find(vm).orElseThrow(() -> VmFailures.noSuchGuest("move the definition of", vm.id()));
+        SystemFacts now = host.find(vm).orElseThrow(() -> VmFailures.noSuchGuest("move the configuration of", vm.id()));
         if (now.isMigrating() || isUnderWay(vm.id())) {
-            throw VmFailures.refused("move the definition of", vm.id(), "it is being moved already", "");
+            throw VmFailures.refused("move the configuration of", vm.id(), "it is being moved already", "");
         }
         try {
             calls.run(

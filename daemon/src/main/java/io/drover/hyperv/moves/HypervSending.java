@@ -81,7 +81,7 @@ final class HypervSending extends HostMove {
                 listener.departed(time, before.memory());
             };
         }
-        return unclear("the host calls the move successful, and the VM is still here and "
+        return unclear("the host reports a successful move, but the VM is still here and "
                 + here.get().state());
     }
 
@@ -98,7 +98,7 @@ final class HypervSending extends HostMove {
             return unclear(reason + "; it is here, and its state is changing");
         }
         if (here.get().isMigrating() || HypervMigration.isMovingFiles(here.get())) {
-            return unclear(reason + "; its host goes on sending it");
+            return unclear(reason + "; its host is still sending it");
         }
         if (isCancelled()) {
             return () -> listener.stayed(true, "cancelled");

@@ -142,7 +142,8 @@ final class MoveCheck {
         }
         return result.reference("Job")
                 .map(this::follow)
-                .orElse(List.of(ErrorCodes.finding(HypervProblem.INVALID_CALL, "a job was started and not named")));
+                .orElse(List.of(ErrorCodes.finding(
+                        HypervProblem.INVALID_CALL, "the host started a job but did not return its ID")));
     }
 
     private List<Objection> follow(CimReference job) {
@@ -159,7 +160,8 @@ final class MoveCheck {
             JobView view = source.calls().poll(job);
             switch (view.stage()) {
                 case GONE -> {
-                    return List.of(Objection.notKnown("the host has forgotten its own check", "ask once more"));
+                    return List.of(Objection.notKnown(
+                            "the host no longer has the job of the compatibility check", "ask once more"));
                 }
                 case SUCCEEDED -> {
                     return source.calls().errors(job).stream()
@@ -206,7 +208,7 @@ final class MoveCheck {
                 HypervProblem.INCOMPATIBLE_SWITCH.name(),
                 "not all of " + String.join(", ", needed)
                         + " are at the target, whose hypervisor.switches names others",
-                "nothing is to be done, if those are the right ones",
+                "no action is needed if those are the right switches",
                 Severity.WARNING);
         return Stream.concat(said.stream().filter(isSwitch.negate()), Stream.of(mended))
                 .toList();

@@ -90,7 +90,7 @@ final class ReceptionCheck {
     private Optional<Objection> present(VmSpec vm, boolean isAwaited) {
         if (isAwaited) {
             // Not "already there", which would make the source treat its own registration as stale.
-            return Optional.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "it is awaited already"));
+            return Optional.of(ErrorCodes.finding(HypervProblem.INVALID_STATE, "this host is already expecting it"));
         }
         try {
             return host.find(vm)

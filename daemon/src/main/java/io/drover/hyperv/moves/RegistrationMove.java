@@ -75,7 +75,7 @@ final class RegistrationMove {
             throw VmFailures.storageAway("hand over", vm.id());
         }
         if (here.get().isStorageLost()) {
-            LOG.debug("vm {}: another host has its definition", vm.id());
+            LOG.debug("vm {}: another host has its configuration", vm.id());
             return;
         }
         Reception there = tell();

@@ -64,7 +64,7 @@ final class StorageMoving extends HostMove {
     Runnable succeeded() {
         return areFilesMoved() == Moved.ALL
                 ? listener::moved
-                : unclear("the host calls the move successful, and not all files are where they should be");
+                : unclear("the host reports a successful move, but some files are not at their destination");
     }
 
     @Override
@@ -75,7 +75,7 @@ final class StorageMoving extends HostMove {
             return listener::moved;
         }
         if (isGoingOn || moved == Moved.SOME) {
-            return unclear(reason + (isGoingOn ? "; its host goes on moving them" : "; some of its files have moved"));
+            return unclear(reason + (isGoingOn ? "; its host is still moving them" : "; some of its files have moved"));
         }
         if (isCancelled()) {
             return () -> listener.stayed(true, "cancelled", "");

@@ -33,7 +33,7 @@ final class SystemCompatibility {
      * @throws HypervisorException if it is unavailable or too large for a host to accept
      */
     static byte[] read(HostCalls calls, CimReference system) {
-        String what = "cannot read what the host says of a system";
+        String what = "cannot read the compatibility information from the host";
         CimResult result = calls.call(
                 what,
                 CimInvocation.of(HostCalls.migrations(), "GetSystemCompatibilityInfo")
@@ -52,7 +52,7 @@ final class SystemCompatibility {
             throw new HypervisorException(
                     Kind.FAILED,
                     what + ": " + bytes.length + " bytes (expected: from 1 to " + BYTES_MAX + ")",
-                    "nothing can be done about it; allow the hosts to connect to each other, and they compare themselves");
+                    "allow the hosts to connect to each other, so that they can check compatibility directly");
         }
         return bytes;
     }
@@ -64,7 +64,7 @@ final class SystemCompatibility {
      * @throws HypervisorException if the host cannot interpret it or does not respond
      */
     static List<Objection> judge(HostCalls calls, byte[] info) {
-        String what = "cannot have " + info.length + " bytes about a system judged";
+        String what = "cannot check " + info.length + " bytes of compatibility information";
         if (info.length == 0 || info.length > BYTES_MAX) {
             throw new HypervisorException(
                     Kind.REFUSED,

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Checks the parts of a takeover. One host plays both sides, so it has to remove the stale registration before it can
+ * Checks the parts of a failover. One host plays both sides, so it has to remove the stale registration before it can
  * import the copy. Each feature has its own VM, so that a failure is attributed to the right assumption.
  */
 final class FailoverChecks {

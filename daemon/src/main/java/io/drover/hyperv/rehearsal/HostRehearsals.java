@@ -114,7 +114,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
         } catch (HypervisorException e) {
             throw RehearsalFailure.hindered(e);
         } catch (CimException e) {
-            throw RehearsalFailure.hindered(ErrorCodes.exception("the host's answer is of no use", e));
+            throw RehearsalFailure.hindered(ErrorCodes.exception("the host's response is not valid", e));
         } catch (IOException e) {
             throw RehearsalFailure.hindered(e);
         }
@@ -156,11 +156,11 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
         if (!note.tag().isEmpty()) {
             throw RehearsalFailure.hindered(
                     work.isPresent()
-                            ? "another rehearsal is under way there"
-                            : "it is still clearing an earlier rehearsal away, in " + note.folder());
+                            ? "another test failover is under way there"
+                            : "it is still cleaning up after an earlier test failover, in " + note.folder());
         }
         if (!Shares.isShared(folder) || folder.contains("/") || folder.matches(".*\\\\[. ]+(\\\\.*)?")) {
-            throw RehearsalFailure.hindered("the folder is '" + folder + "' (expected: a whole path on a share)");
+            throw RehearsalFailure.hindered("the folder is '" + folder + "' (expected: a full path on a share)");
         }
         limits.apply(folder).ifPresent(objection -> {
             throw RehearsalFailure.hindered(objection.text() + "; " + objection.remedy());
@@ -217,7 +217,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
             if (work.isEmpty() || isGivenUp || !note.tag().equals(vm.tag())) {
                 throw new RehearsalFailure(
                         RehearsalFailure.Blame.INTERRUPTION,
-                        "the agent of " + node + " has given the rehearsal up, or has been restarted");
+                        "the agent of " + node + " has abandoned the test failover, or has been restarted");
             }
             return worded(task);
         }
@@ -267,7 +267,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
             lastTrouble = "";
         } catch (RehearsalFailure e) {
             if (!lastTrouble.equals(e.getMessage())) {
-                LOG.warn("rehearsals: {}; it is tried again", e.getMessage());
+                LOG.warn("test failovers: {}; it is tried again", e.getMessage());
             }
             lastTrouble = String.valueOf(e.getMessage());
         }

@@ -38,7 +38,7 @@ public final class HostResults {
                         share,
                         new HostResult(share, fields.get(1), outcome, Instant.parse(fields.get(2)), fields.get(3)));
             } catch (IllegalArgumentException | IndexOutOfBoundsException | DateTimeParseException e) {
-                LOG.warn("the result of the rehearsal with {} cannot be read: {}", share, e.toString());
+                LOG.warn("the result of the test failover with {} cannot be read: {}", share, e.toString());
             }
         }
     }
@@ -74,7 +74,8 @@ public final class HostResults {
                 .map(result -> new ProbeStatus(
                         "rehearsal",
                         HealthLevel.WARNING,
-                        "it has failed with " + result.share() + ", so this host imports VMs in place, and their old"
+                        "the test failover has failed with " + result.share()
+                                + ", so this host imports VMs in place, and their old"
                                 + " hosts cannot take them back; drover validate says what went wrong",
                         result.at()));
     }

@@ -91,7 +91,7 @@ record Patience(InstantSource clock, BooleanSupplier isOver) {
 
     void check() {
         if (isOver.getAsBoolean() || Thread.currentThread().isInterrupted()) {
-            throw new RehearsalFailure(RehearsalFailure.Blame.INTERRUPTION, "the rehearsal has been interrupted");
+            throw new RehearsalFailure(RehearsalFailure.Blame.INTERRUPTION, "the test failover has been interrupted");
         }
     }
 }

@@ -27,7 +27,7 @@ public final class RehearsalFailure extends RuntimeException {
 
     /** What a failure is due to. */
     public enum Blame {
-        /** The host has got a takeover or a retirement wrong. */
+        /** The host has got a failover or a retirement wrong. */
         HOST,
         /** Anything that proves nothing about that, such as a missing right. */
         CIRCUMSTANCES,
@@ -65,7 +65,7 @@ public final class RehearsalFailure extends RuntimeException {
         return hindered(ShareFailures.exception(failure));
     }
 
-    /** Judges a failed takeover or retirement. Only a host's own clear answer counts against it. */
+    /** Judges a failed failover or retirement. Only a host's own clear answer counts against it. */
     static RehearsalFailure judged(HypervisorException failure) {
         boolean isAnswer = switch (failure.kind()) {
             case REFUSED, SAVED_STATE_UNUSABLE, STORAGE_LOCKED, IMPORT_FAILED, FAILED -> true;

@@ -28,7 +28,7 @@ public interface RehearsalHost {
     record Answer(Scratch vm, String text, Duration took) {}
 
     /**
-     * What a takeover has to keep. The lists are sorted.
+     * What a failover has to keep. The lists are sorted.
      *
      * @param disks the paths that are attached, in lower case
      * @param diskFiles the names of all files of its disk

@@ -20,7 +20,7 @@ public record Scratch(String tag, int number, String guid, String copy) {
 
     public Scratch {
         if (!ScratchNames.isTag(tag) || number < 0 || !Inventory.isGuid(guid) || !copy.matches("[\\w-]*")) {
-            throw new IllegalArgumentException("scratch VM " + guid + " (expected: one that a rehearsal has named)");
+            throw new IllegalArgumentException("test VM " + guid + " (expected: one that a test failover has named)");
         }
         guid = guid.toUpperCase(Locale.ROOT);
     }

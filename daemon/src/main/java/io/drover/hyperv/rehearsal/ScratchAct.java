@@ -24,7 +24,7 @@ public enum ScratchAct {
     SEND,
     /** Waits until it runs after a live migration. */
     ARRIVE,
-    /** Tries a takeover while it runs on the other host, and fails unless that has to wait. */
+    /** Tries a failover while it runs on the other host, and fails unless that has to wait. */
     TAKE_OVER_TOO_EARLY,
     /** Has the file server close a handle on a scratch file beside it. It must run on this host. */
     CLOSE_HANDLE,

@@ -28,11 +28,11 @@ record ScratchClearing(
     private static final String MARK = ".host";
     private static final String RETIRED = ".retired";
 
-    /** The files of a checkpoint in a takeover's folder are the deepest. */
+    /** The files of a checkpoint in a failover's folder are the deepest. */
     private static final int DEPTH_MAX = 10;
 
     void mark() throws IOException {
-        files.write(ownMark(), "This host takes part in a rehearsal of Drover, and clears it away by itself.\r\n");
+        files.write(ownMark(), "This host takes part in a Drover test failover, and cleans up automatically.\r\n");
     }
 
     private String ownMark() {
@@ -123,7 +123,7 @@ record ScratchClearing(
 
     private void destroy(CimReference vm) {
         calls.run(
-                "cannot remove a scratch VM",
+                "cannot remove a test VM",
                 CimInvocation.of(HostCalls.management(), "DestroySystem")
                         .reference("AffectedSystem", vm)
                         .build(),

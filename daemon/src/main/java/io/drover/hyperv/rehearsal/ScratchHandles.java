@@ -63,7 +63,7 @@ final class ScratchHandles {
             }
             return path.equals(scratch.onServer(folder));
         };
-        parts.files().write(file, "A scratch file of drover host rehearse.\r\n");
+        parts.files().write(file, "A test file of drover host rehearse.\r\n");
         FileChannel handle = FileChannel.open(parts.mounts().localPath(file).orElseThrow(), StandardOpenOption.WRITE);
         ClosedHandles closed;
         try {
@@ -91,7 +91,7 @@ final class ScratchHandles {
         try {
             handle.close();
         } catch (IOException e) {
-            LOG.debug("the file server has already closed the scratch file", e);
+            LOG.debug("the file server has already closed the test file", e);
         }
     }
 }

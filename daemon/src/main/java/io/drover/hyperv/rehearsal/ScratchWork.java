@@ -115,7 +115,7 @@ final class ScratchWork implements AutoCloseable {
             case SEND -> ScratchSending.send(adapter.migration(), vm.id(), argument, patience);
             case ARRIVE ->
                 Optional.ofNullable(incoming.remove(vm.id()))
-                        .orElseThrow(() -> RehearsalFailure.hindered("it is not awaited here"))
+                        .orElseThrow(() -> RehearsalFailure.hindered("this host is not expecting it"))
                         .resume();
             case TAKE_OVER_TOO_EARLY -> takeOverTooEarly(vm);
             case TAKE_OVER -> {
@@ -149,7 +149,7 @@ final class ScratchWork implements AutoCloseable {
                             .orElse("")
                             .equals(vm.id().value()));
             if (isOfOthers) {
-                throw RehearsalFailure.hindered("VM " + vm.guid() + " is not one of this rehearsal");
+                throw RehearsalFailure.hindered("VM " + vm.guid() + " does not belong to this test failover");
             }
             note.add(vm);
         }
@@ -157,7 +157,7 @@ final class ScratchWork implements AutoCloseable {
 
     private Scratch create(Scratch asked) throws IOException {
         String root = asked.definition(note.folder()).root();
-        parts.files().write(root + "\\about.txt", "A scratch VM of drover host rehearse.\r\n");
+        parts.files().write(root + "\\about.txt", "A test VM of drover host rehearse.\r\n");
         ScratchBuilder builder = new ScratchBuilder(calls);
         builder.define(asked.spec(note.folder()), root);
         SystemFacts made = Inventory.find(inventory.systems(), asked.id(), "")
@@ -220,7 +220,7 @@ final class ScratchWork implements AutoCloseable {
         DefinitionImport.Result result = patience.whileCopying(
                 () -> management.copyDefinition(new DefinitionImport(vm.spec(note.folder()), generation, false)));
         if (!result.whyInPlace().isEmpty()) {
-            throw RehearsalFailure.hindered("its definition cannot be copied: " + result.whyInPlace());
+            throw RehearsalFailure.hindered("its configuration cannot be copied: " + result.whyInPlace());
         }
         return new Scratch(
                 vm.tag(),
@@ -233,7 +233,7 @@ final class ScratchWork implements AutoCloseable {
         return failure.kind() == HypervisorException.Kind.STORAGE_LOCKED;
     }
 
-    /** As in a failover, a start that finds a file still to be copied leaves that to another takeover. */
+    /** As in a failover, a start that finds a file still to be copied leaves that to another import. */
     private void start(Scratch vm) {
         VmSpec spec = vm.spec(note.folder());
         long generation = vm.definition(note.folder()).generation().orElseThrow();
@@ -273,7 +273,7 @@ final class ScratchWork implements AutoCloseable {
         DefinitionPath copy = vm.definition(note.folder());
         parts.failoverFiles().prepareImport(vm.spec(note.folder()), CopyMonitor.FORBID);
         if (parts.files().has(copy.original().file())) {
-            throw RehearsalFailure.wrong("the original definition cannot be renamed");
+            throw RehearsalFailure.wrong("the original configuration cannot be renamed");
         }
         parts.failoverFiles().noteStart(copy, FirstStart.DONE);
     }
@@ -285,7 +285,7 @@ final class ScratchWork implements AutoCloseable {
             String found = new Definitions(calls).now(vm.guid()).orElse("an unknown place");
             if (!found.equalsIgnoreCase(spec.definition())) {
                 throw RehearsalFailure.wrong(
-                        "its definition is at " + found + " (expected: " + spec.definition() + ")");
+                        "its configuration is at " + found + " (expected: " + spec.definition() + ")");
             }
             awaitIdle(vm);
         } catch (HypervisorException e) {

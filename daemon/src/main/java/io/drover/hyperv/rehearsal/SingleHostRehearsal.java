@@ -20,7 +20,7 @@ import java.util.function.Supplier;
 
 /**
  * The rehearsal that the self-test runs on one host. It reports assumptions instead of steps, and stores no result for
- * later takeovers. Failed checks are reported, not thrown. Blocks; not thread-safe.
+ * later failovers. Failed checks are reported, not thrown. Blocks; not thread-safe.
  */
 public final class SingleHostRehearsal implements AutoCloseable {
     private final HostRehearsals host;

@@ -135,7 +135,8 @@ final class TrialMoves {
         Map<String, String> before = digests(watcher);
         act(host, ScratchAct.DESTROY);
         patience.require(
-                watcher.name() + " has seen no merge after an ordinary removal, so unchanged disks prove little",
+                watcher.name() + " has seen no merge after an ordinary removal, so the check for unchanged disks is"
+                        + " inconclusive",
                 () -> !digests(watcher).equals(before));
         return watcher.name() + " has noticed the merge after an ordinary removal";
     }

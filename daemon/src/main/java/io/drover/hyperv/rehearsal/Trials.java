@@ -88,9 +88,9 @@ public final class Trials {
     private String end(RehearsalHost host) {
         try {
             host.end(tag, Optional.ofNullable(results.get(host.name())));
-            return "it has no scratch VM left";
+            return "it has no test VM left";
         } catch (RehearsalFailure e) {
-            throw RehearsalFailure.hindered(e.getMessage() + "; its agent goes on with this by itself");
+            throw RehearsalFailure.hindered(e.getMessage() + "; its agent continues the cleanup automatically");
         }
     }
 
@@ -119,8 +119,8 @@ public final class Trials {
     private String withoutCheckpoints() {
         return "it needs --restart-service; "
                 + (plan.ofFirst().known() == Rehearsed.CHECKPOINTS
-                        ? "an earlier rehearsal has passed it"
-                        : "until then, the host cannot retire a VM's registration while that VM's checkpoints last");
+                        ? "an earlier test failover has passed it"
+                        : "until then, the host cannot remove a VM's stale registration while that VM has checkpoints");
     }
 
     private void conclude(
@@ -209,7 +209,7 @@ public final class Trials {
         }
         log.step(CLOSE_HANDLES, host.name(), () -> {
             vm.act(host, ScratchAct.CLOSE_HANDLE);
-            return "the file server has closed a scratch file, and lists the VM's disk under the host's account";
+            return "the file server has closed a test file, and lists the VM's disk under the host's account";
         });
     }
 

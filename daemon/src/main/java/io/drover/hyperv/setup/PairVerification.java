@@ -91,8 +91,8 @@ final class PairVerification {
                         State.BLOCKED,
                         "its Windows knows configuration versions up to " + newest
                                 + ", and VMs of the source have newer ones: " + String.join(", ", tooNew),
-                        "a newer Windows at the target; a version cannot be lowered, only a new VM be made:"
-                                + " New-VM -Version " + newest);
+                        "upgrade Windows at the target; a VM's version cannot be lowered, but you can create a"
+                                + " new VM: New-VM -Version " + newest);
             }
             if (!tooOld.isEmpty()) {
                 add(
@@ -122,7 +122,8 @@ final class PairVerification {
                     State.BLOCKED,
                     "its processors are made by " + target.processorMaker() + ", those of the source by "
                             + source.processorMaker() + ": no VM can move while it runs",
-                    "a cluster of hosts with processors of one maker; others take VMs that are off");
+                    "use hosts with processors from one manufacturer; otherwise VMs can move only while they"
+                            + " are off");
         }
     }
 
@@ -165,7 +166,8 @@ final class PairVerification {
             add(
                     "networks",
                     State.WARNING,
-                    "the two have no migration network in common: what is sent goes through a router",
+                    "the two hosts have no migration network in common, so migration traffic goes through a"
+                            + " router",
                     "drover host setup --network SUBNET, the same for all hosts");
         }
     }
@@ -179,7 +181,7 @@ final class PairVerification {
         };
         String text = switch (trial.outcome()) {
             case POSSIBLE -> "VM '" + trial.vm() + "' could move there: delegation, names, ports and storage are right";
-            case OWN_OBSTACLE -> trial.text() + " (of this VM alone; another one was tried)";
+            case OWN_OBSTACLE -> trial.text() + " (this affects only that VM; another one was tried)";
             case IMPOSSIBLE -> trial.text();
             case NOT_TRIED ->
                 trial.text() + ": it was not tested whether the source may act for its caller there (delegation),"

@@ -89,7 +89,8 @@ public final class Verification {
                     "domain",
                     host,
                     State.BLOCKED,
-                    "it is in no domain, and before Windows Server 2025 VMs cannot move live in a workgroup",
+                    "it is in no domain, and before Windows Server 2025 VMs cannot be live migrated in a"
+                            + " workgroup",
                     "join the host to the domain of the others, or upgrade it");
         } else if (!host.hasClusterService()) {
             add(

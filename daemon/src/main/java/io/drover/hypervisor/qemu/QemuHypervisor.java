@@ -228,8 +228,8 @@ public final class QemuHypervisor implements Hypervisor {
         if (guest(vm.id()).process().isEmpty() && vm.memory() > free) {
             throw new HypervisorException(
                     Kind.OUT_OF_MEMORY,
-                    "no room for VM '" + vm.id() + "' on '" + node + "': it needs " + vm.memory() + " bytes, " + free
-                            + " are free",
+                    "not enough memory for VM '" + vm.id() + "' on '" + node + "': it needs " + vm.memory() + " bytes, "
+                            + free + " are free",
                     "free memory on this host or choose another");
         }
     }

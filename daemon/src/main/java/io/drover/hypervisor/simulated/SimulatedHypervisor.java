@@ -81,8 +81,8 @@ public final class SimulatedHypervisor implements Hypervisor {
         if (vm.memory() > free) {
             throw new HypervisorException(
                     Kind.OUT_OF_MEMORY,
-                    "no room for VM '" + vm.id() + "' on '" + node + "': it needs " + vm.memory() + " bytes, " + free
-                            + " are free",
+                    "not enough memory for VM '" + vm.id() + "' on '" + node + "': it needs " + vm.memory() + " bytes, "
+                            + free + " are free",
                     "free memory on this host or choose another");
         }
     }
@@ -148,7 +148,7 @@ public final class SimulatedHypervisor implements Hypervisor {
             case RUNNING -> {}
             case PAUSED, ARRIVED, DEPARTED -> {
                 if (migration.isSending(now.spec().id())) {
-                    throw refused("resume", now, "wait for the end of the sending or cancel it");
+                    throw refused("resume", now, "wait for the migration to finish, or cancel it");
                 }
                 folder.lockDisks(node, now.spec());
                 folder.keep(node, now.in(GuestState.RUNNING, clock.instant()));
@@ -163,7 +163,7 @@ public final class SimulatedHypervisor implements Hypervisor {
             throw refused("save", now, "save a guest that runs or is paused");
         }
         if (migration.isSending(now.spec().id())) {
-            throw refused("save", now, "wait for the end of the sending or cancel it");
+            throw refused("save", now, "wait for the migration to finish, or cancel it");
         }
         folder.keep(node, now.in(GuestState.SAVED, clock.instant()));
         folder.unlockDisks(node, now.spec());

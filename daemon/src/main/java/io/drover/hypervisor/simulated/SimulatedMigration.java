@@ -77,7 +77,7 @@ final class SimulatedMigration implements LiveMigration {
         folder.<Optional<Void>>locked(() -> {
             Optional<SimulatedGuest> now = folder.guest(node, vm.id());
             if (now.isPresent() && now.get().state() != GuestState.OFF) {
-                throw refused("receive", vm.id(), "it is " + now.get().state(), "stop or forget the copy that is here");
+                throw refused("receive", vm.id(), "it is " + now.get().state(), "stop or remove the copy that is here");
             }
             memoryCheck.check(vm);
             folder.keep(

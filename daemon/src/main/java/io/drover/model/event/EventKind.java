@@ -16,7 +16,7 @@ public enum EventKind implements Labelled {
     /** A node has entered any other state. */
     NODE_STATE_CHANGED(Topic.NODE),
 
-    /** A node was lost so often that it gets no VMs. */
+    /** A node has failed so often that it is quarantined. */
     NODE_QUARANTINED(Topic.NODE),
 
     /** A quarantined node may own VMs again. */
@@ -28,7 +28,7 @@ public enum EventKind implements Labelled {
     /** Somebody has logged in, or a certificate or token has changed. */
     ACCESS(Topic.NODE),
 
-    /** A guard has something to report. */
+    /** A watchdog process has something to report. */
     GUARD(Topic.NODE),
 
     /** Anything else about a VM. */
@@ -49,16 +49,16 @@ public enum EventKind implements Labelled {
     /** A VM has new settings. */
     VM_SETTINGS_CHANGED(Topic.VM),
 
-    /** A VM has been given to a node. */
+    /** A VM has been assigned to a node. */
     VM_ASSIGNED(Topic.VM),
 
     /** A guest has been started. */
     VM_STARTED(Topic.VM),
 
-    /** A paused guest executes again. */
+    /** A paused guest runs again. */
     VM_RESUMED(Topic.VM),
 
-    /** A saved guest executes again. */
+    /** A saved guest runs again. */
     VM_RESTORED(Topic.VM),
 
     /** A VM that should run has no owner, because its host is gone. */
@@ -76,7 +76,7 @@ public enum EventKind implements Labelled {
     /** A VM has failed so often that it is not started again until its next retry. */
     VM_GIVEN_UP(Topic.VM),
 
-    /** A guest has no heartbeat, or stands still for its disks. */
+    /** A guest has no heartbeat, or is Paused-Critical. */
     VM_HUNG(Topic.VM),
 
     /** A hung guest has recovered. */
@@ -91,7 +91,7 @@ public enum EventKind implements Labelled {
     /** A VM is stopped on a failing host, to be started on another. */
     VM_STOPPED_FOR_FAILING_HOST(Topic.VM),
 
-    /** A VM is shut down to make room for a more important one. */
+    /** A VM is shut down to free capacity for a more important one. */
     VM_PREEMPTED(Topic.VM),
 
     /** Anything else about a drain or a resume. */
@@ -133,13 +133,13 @@ public enum EventKind implements Labelled {
     /** Anything else that concerns the whole cluster. */
     OPERATION(Topic.OPERATION),
 
-    /** Automatic action is on again. */
+    /** Automatic failover has been resumed. */
     ARMED(Topic.OPERATION),
 
-    /** Somebody has turned automatic action off. */
+    /** An operator has suspended automatic failover. */
     DISARMED(Topic.OPERATION),
 
-    /** The cluster is disarmed because it has lost records. */
+    /** The cluster has entered safe mode, because the cluster database was lost or is outdated. */
     SAFE_MODE(Topic.OPERATION),
 
     /** Somebody has stopped the cluster. */
@@ -148,37 +148,37 @@ public enum EventKind implements Labelled {
     /** The cluster has new settings, rules or racks. */
     SETTINGS_CHANGED(Topic.OPERATION),
 
-    /** A maintenance run has made a step. */
+    /** A rolling update has made a step. */
     MAINTENANCE(Topic.OPERATION),
 
     /** A notification was sent, or could not be. */
     NOTIFICATION(Topic.OPERATION),
 
-    /** A scheduled backup of the records was not written. */
+    /** A scheduled backup of the cluster database was not written. */
     BACKUP_FAILED(Topic.OPERATION),
 
-    /** A probe or a node's health has changed. */
+    /** A health check or a node's health has changed. */
     HEALTH(Topic.HEALTH),
 
     /** A host has a hardware fault. */
     HARDWARE_FAULT(Topic.HEALTH),
 
-    /** A host does not reach a share. */
+    /** A host cannot reach a share. */
     STORAGE_LOST(Topic.HEALTH),
 
     /** A host reaches a share again. */
     STORAGE_REACHED(Topic.HEALTH),
 
-    /** The cluster seeks proof that a node runs no VMs. */
+    /** A node is being fenced. */
     FENCING(Topic.FENCING),
 
-    /** It is proved that a node runs no VMs. */
+    /** A node has been fenced. */
     NODE_FENCED(Topic.FENCING),
 
     /** Anything else about voters or ZooKeeper's servers. */
     QUORUM(Topic.QUORUM),
 
-    /** Somebody has forced a minority to go on. */
+    /** An operator has forced quorum with a minority of the nodes. */
     QUORUM_FORCED(Topic.QUORUM);
 
     private final Topic topic;

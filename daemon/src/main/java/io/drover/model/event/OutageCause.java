@@ -5,13 +5,13 @@ import io.drover.model.Labelled;
 /** Why a VM did not work for a time. */
 public enum OutageCause implements Labelled {
     /** Its host failed. */
-    HOST_LOST(false, "its host was lost"),
+    HOST_LOST(false, "its host failed"),
     /** Its guest ended by itself. */
     CRASHED(false, "it crashed"),
     /** Its guest had no heartbeat. */
-    HUNG(false, "it did not answer"),
+    HUNG(false, "it was unresponsive"),
     /** Its guest stood still for its disks. */
-    STORAGE(false, "its storage was away"),
+    STORAGE(false, "its storage was unavailable"),
     /** Its guest was paused or saved, and the cluster knew of nobody who wanted that. */
     PAUSED(false, "it was paused"),
     /** The cluster stopped it, to start it on a better host or to make room. */
@@ -25,7 +25,7 @@ public enum OutageCause implements Labelled {
     /** Somebody had stopped the cluster. */
     CLUSTER_STOPPED(true, "the cluster was stopped"),
     /** No outage: its host was out of contact, so it may or may not have worked. */
-    UNSEEN(false, "it was not seen");
+    UNSEEN(false, "its state was unknown");
 
     private final boolean isPlanned;
     private final String text;

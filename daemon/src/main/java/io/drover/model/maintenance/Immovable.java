@@ -16,7 +16,7 @@ public enum Immovable {
     /** Returns what happens to such a VM, worded to follow its name. */
     public String outcome(NodeId node) {
         return switch (this) {
-            case FAIL, RUN -> "runs on";
+            case FAIL, RUN -> "keeps running";
             case SAVE -> "is saved until " + node + " is resumed";
             case SHUT_DOWN -> "is shut down until " + node + " is resumed";
         };

@@ -10,25 +10,25 @@ public enum Cause implements Labelled {
     /** Somebody has asked for it. */
     REQUESTED,
 
-    /** The cluster has lost records. */
+    /** The cluster database was lost or is outdated. */
     SAFE_MODE,
 
-    /** Automatic action is off. */
+    /** Automatic failover is suspended. */
     DISARMED,
 
     /** Too few voters are in contact. */
     NO_QUORUM,
 
-    /** The coordination service does not answer. */
+    /** ZooKeeper does not answer. */
     NO_ZOOKEEPER,
 
-    /** The host is proved to run no protected VM. */
+    /** The host is fenced, so it runs no highly available VM. */
     HOST_DOWN,
 
-    /** The host is isolated, and nothing proves that it is down. */
+    /** The host is isolated, and is not fenced yet. */
     HOST_OUT_OF_CONTACT,
 
-    /** The cluster seeks proof that the host runs no VMs. */
+    /** The host is being fenced. */
     FENCING,
 
     /** The VM stays with a host that is drained or restarting, or cannot take it now. */
@@ -40,7 +40,7 @@ public enum Cause implements Labelled {
     /** The host has a hardware fault that nobody has cleared. */
     HARDWARE_FAULT,
 
-    /** The host fails a probe. */
+    /** The host fails a health check. */
     FAILING_PROBE,
 
     /** The host's agent takes no VMs. */
@@ -49,7 +49,7 @@ public enum Cause implements Labelled {
     /** The VM or host has failed too often. */
     REPEATED_FAILURES,
 
-    /** No host has the room, or whatever else the VM needs. */
+    /** No host has the capacity, or whatever else the VM needs. */
     NO_CAPACITY,
 
     /** None of the VM's possible owners takes VMs. */
@@ -70,7 +70,7 @@ public enum Cause implements Labelled {
     /** The VM's host waits for something, such as its storage or a backup. */
     HELD_UP,
 
-    /** Somebody has handled the VM in the hypervisor. */
+    /** The VM was changed in the hypervisor, outside Drover. */
     OUTSIDE_ACT,
 
     /** A replica or restored copy has taken the VM's place. */
@@ -79,10 +79,10 @@ public enum Cause implements Labelled {
     /** The guest does not answer. */
     NO_HEARTBEAT,
 
-    /** The guest stands still for its disks. */
+    /** The guest is Paused-Critical. */
     DISKS_STALLED,
 
-    /** The guest's start does not end. */
+    /** The guest's start has not completed. */
     SLOW_START,
 
     /** The list of problems is cut short here. */

@@ -22,7 +22,7 @@ public enum FailoverAdviceKind implements Labelled {
     SAMBA_TIMEOUT,
     /** The failover of a QEMU guest waits for the storage to release locks. */
     LOCK_TIMEOUT,
-    /** At the cluster's feature level, a failover copies memory-sized files. */
+    /** At the cluster functional level, a failover copies memory-sized files. */
     FEATURE_LEVEL,
     /** A share has too little free space to copy the state files of one host's VMs. */
     FREE_SPACE,

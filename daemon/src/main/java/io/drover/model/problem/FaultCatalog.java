@@ -33,11 +33,12 @@ import java.util.stream.Stream;
  */
 public final class FaultCatalog {
     /** Advice, which the commands also give before a cluster of two is relied on. */
-    public static final String NO_WITNESS = "two hosts cannot tell a dead host from a broken cable: if one fails, the"
-            + " other may pause its own protected VMs and start none. Add a witness on any third machine:"
-            + " drover node token NAME";
+    public static final String NO_WITNESS =
+            "two hosts cannot tell a dead host from a broken cable: if one fails, the other may"
+                    + " pause its own highly available VMs and start none. Add a witness on any third machine:"
+                    + " drover node token NAME";
 
-    static final String CHECK_STORAGE = "check the file server, and the hosts' way to it";
+    static final String CHECK_STORAGE = "check the file server, and the network between it and the hosts";
     static final String GRANT_ACCESS = "give the agents' account full control of the share and of its folders";
 
     private FaultCatalog() {}
@@ -46,7 +47,7 @@ public final class FaultCatalog {
         return Fault.of(
                 FaultKind.NO_COORDINATOR,
                 "",
-                "there is no coordinator: this is what is stored, nothing is decided now");
+                "there is no coordinator: this is the last stored state, and no failover or migration" + " can start");
     }
 
     /** The answering node cannot become the coordinator, because it joins only once its hypervisor answers. */
@@ -62,7 +63,8 @@ public final class FaultCatalog {
     /** The records could not be read for a status. */
     public static Fault recordsUnread(String why) {
         String text = "the coordination service does not answer (" + why
-                + "): VMs that run keep running, nothing is decided, and what is shown may be old";
+                + "): running VMs keep running, but no failover or migration can start without ZooKeeper,"
+                + " and this status may be outdated";
         return Fault.of(FaultKind.NO_COORDINATOR, "", text).because(Cause.NO_ZOOKEEPER);
     }
 
@@ -81,7 +83,7 @@ public final class FaultCatalog {
     /** The node that sends notifications does not reach ZooKeeper. */
     public static Fault cutOff(NodeId self) {
         String text = "the coordination service does not answer " + self
-                + ": the cluster has lost its quorum, or this node is cut off";
+                + ": the cluster has lost its quorum, or this node is isolated";
         return Fault.of(FaultKind.NO_COORDINATOR, "", text).because(Cause.NO_ZOOKEEPER);
     }
 
@@ -127,7 +129,7 @@ public final class FaultCatalog {
                 .map(at -> " until " + at.truncatedTo(ChronoUnit.SECONDS))
                 .orElse("");
         String text = "the cluster is disarmed" + until + bracketed(policy.disarmReason())
-                + ": automatic fencing, starts and moves are off";
+                + ": automatic failover is suspended, so automatic fencing, starts and moves are off";
         Fault fault = Fault.of(FaultKind.DISARMED, "", text);
         return policy.mode() == FailoverPolicy.Mode.SAFE_MODE
                 ? fault.because(Cause.SAFE_MODE).withRemedy(FaultRemedy.RESTORE)
@@ -141,7 +143,7 @@ public final class FaultCatalog {
 
     public static Fault unreadable(String path, String why) {
         String text = path + " is left alone, because the coordinator cannot read it (" + why
-                + "); update Drover on all nodes";
+                + "); upgrade Drover on all nodes";
         return Fault.of(FaultKind.UNREADABLE_RECORD, path, text);
     }
 
@@ -149,7 +151,7 @@ public final class FaultCatalog {
         Duration rounded = Duration.ofSeconds(ahead.abs().plusMillis(500).toSeconds());
         String text = "the clock of node " + node + " is " + DurationText.format(rounded)
                 + (ahead.isNegative() ? " behind" : " ahead of")
-                + " that of most voters: set it, and start the agent there again";
+                + " that of most voters: correct the clock, and restart that node's agent";
         return Fault.of(FaultKind.CLOCK_SKEW, node, text);
     }
 
@@ -157,7 +159,7 @@ public final class FaultCatalog {
         return Fault.of(
                 FaultKind.NODE_TOO_OLD,
                 node,
-                "node " + node + " is too old for the cluster's feature level: upgrade it");
+                "node " + node + " is too old for the cluster functional level: upgrade it");
     }
 
     public static Fault pathBroken(NodeId from, VoterPath path) {
@@ -178,7 +180,10 @@ public final class FaultCatalog {
     }
 
     public static Fault noSpareRoom(String why) {
-        return Fault.of(FaultKind.NO_SPARE_ROOM, "", "the spare room is gone: " + why + "; see: drover capacity")
+        return Fault.of(
+                        FaultKind.NO_SPARE_ROOM,
+                        "",
+                        "the spare room is gone (too little failover capacity): " + why + "; see: drover capacity")
                 .because(Cause.NO_CAPACITY);
     }
 
@@ -261,7 +266,7 @@ public final class FaultCatalog {
     }
 
     public static Fault vmStuckInStart(VmId vm, String message) {
-        return vmHung(vm, Cause.SLOW_START, "stalled: its start does not end" + explained(message));
+        return vmHung(vm, Cause.SLOW_START, "stalled: its start has not completed" + explained(message));
     }
 
     private static Fault vmHung(VmId vm, Cause cause, String how) {
@@ -300,7 +305,8 @@ public final class FaultCatalog {
     }
 
     public static Fault staleRegistration(VmId vm, NodeId host, String why) {
-        String text = "node " + host + " cannot take VM " + vm + ", of which it has a stale registration: " + why;
+        String text =
+                "node " + host + " cannot take VM " + vm + ", because it has a stale registration of that VM: " + why;
         return Fault.of(FaultKind.STALE_REGISTRATION, vm + "@" + host, text).affecting(List.of(host), List.of(vm));
     }
 
@@ -319,8 +325,8 @@ public final class FaultCatalog {
     }
 
     public static Fault maintenanceFailed(NodeId node, String why) {
-        String text =
-                "the maintenance of " + node + " has failed: " + why + "; once it is well: drover node resume " + node;
+        String text = "the update of " + node + " has failed: " + why + "; once the host is fixed: drover node resume "
+                + node;
         return Fault.of(FaultKind.MAINTENANCE_FAILED, node, text);
     }
 
@@ -347,14 +353,15 @@ public final class FaultCatalog {
                         + (fault.nodes().size() > 1 ? "; start any of them that is off" : "");
             case CHECK_HYPERVISOR -> "fix that cause; the agents keep trying, and join by themselves";
             case ACCEPT_DATA_LOSS ->
-                "wait a minute for the automatic repair; if no server has the lost changes, go on without them: drover quorum force";
+                "wait a minute for the automatic repair; if no server has the lost changes, continue"
+                        + " without them: drover quorum force";
             case BRING_VOTER_BACK -> "bring the missing voter back before you take another host down";
-            case ARM -> "when the work is done: drover arm";
+            case ARM -> "when the work is done, resume automatic failover: drover arm";
             case START_HOST -> "start the host and its agent; it rejoins by itself";
             case CHECK_HOST ->
                 "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
                         + " --reason TEXT";
-            case CLEAR_QUARANTINE -> "find out why it was lost so often, then: drover node clear-quarantine " + subject;
+            case CLEAR_QUARANTINE -> "find out why it failed so often, then: drover node clear-quarantine " + subject;
             case DRAIN_AGAIN ->
                 "see what keeps its VMs there, and decide about them with --immovable: drover node drain " + subject
                         + " --dry-run";
@@ -363,13 +370,14 @@ public final class FaultCatalog {
             case GRANT_ACCESS -> GRANT_ACCESS;
             case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
-            case RESUME_MAINTENANCE -> "go on: drover maintenance resume; or end it: drover maintenance cancel";
+            case RESUME_MAINTENANCE ->
+                "to continue: drover maintenance resume; to end the rolling update: drover maintenance cancel";
             case UPDATE_HOST ->
                 "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
             case CHOOSE_COPY ->
                 "turn off the copy that you do not want, then name the host of the other: drover vm keep "
                         + argument(subject) + " --on NODE";
-            case MEND_RULE -> "make room, or change the rule";
+            case MEND_RULE -> "free some capacity, or change the rule";
             case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
             case SEE_CONSOLE -> "look at its console";
             case VALIDATE -> "see where each VM would go: drover validate";

@@ -5,34 +5,34 @@ import io.drover.model.event.Severity;
 
 /** The kinds of problem and of news that a status lists. */
 public enum FaultKind implements Labelled {
-    /** Nothing is decided. */
+    /** The cluster has no coordinator, so no failover or migration can start. */
     NO_COORDINATOR(Severity.ERROR, FaultRemedy.BRING_HOSTS_BACK),
 
-    /** Too few voters answer. */
+    /** The cluster has lost quorum: too few voters answer. */
     NO_QUORUM(Severity.ERROR, FaultRemedy.BRING_HOSTS_BACK),
 
-    /** A voter is missing, and one more would stop the cluster. */
+    /** A voter is missing, and losing one more would stop the cluster. */
     QUORUM_AT_RISK(Severity.WARNING, FaultRemedy.BRING_VOTER_BACK),
 
-    /** A minority goes on because somebody has forced it. */
+    /** An operator has forced quorum with a minority of the nodes. */
     QUORUM_FORCED(Severity.WARNING, FaultRemedy.NONE),
 
-    /** Automatic action is off, on request or in safe mode. */
+    /** Automatic failover is suspended, on request or in safe mode. */
     DISARMED(Severity.WARNING, FaultRemedy.ARM),
 
     /** Somebody has stopped the cluster. */
     CLUSTER_STOPPED(Severity.WARNING, FaultRemedy.START_CLUSTER),
 
-    /** A node is suspected, but the coordinator may be the one that is cut off. */
+    /** A node is unresponsive, but is not fenced because the coordinator itself may be isolated. */
     FENCING_ON_HOLD(Severity.ERROR, FaultRemedy.NONE),
 
     /** A node's clock differs from that of most voters. */
     CLOCK_SKEW(Severity.WARNING, FaultRemedy.SET_CLOCK),
 
-    /** A node's renewals get no answer at one address of a voter. */
+    /** A node's lease renewals get no answer at one address of a voter. */
     PATH_BROKEN(Severity.WARNING, FaultRemedy.CHECK_NETWORK),
 
-    /** Hosts do not reach a share. */
+    /** Hosts cannot reach a share. */
     STORAGE_LOST(Severity.ERROR, FaultRemedy.CHECK_STORAGE),
 
     /** Hosts cannot tell whether they reach a share. */
@@ -43,28 +43,28 @@ public enum FaultKind implements Labelled {
     /** The agents need a domain controller, and all are VMs of the cluster. */
     NO_COLD_START(Severity.WARNING, FaultRemedy.NONE),
 
-    /** A node does not know the cluster's feature level. */
+    /** A node does not support the cluster functional level. */
     NODE_TOO_OLD(Severity.WARNING, FaultRemedy.UPGRADE),
 
-    /** A node is silent after a drain, as for a reboot. */
+    /** A node is unresponsive after a drain, as for a reboot. */
     NODE_AWAY(Severity.WARNING, FaultRemedy.NONE),
 
     /** A node is isolated or down. One follows the other, so they are one problem. */
     NODE_DOWN(Severity.ERROR, FaultRemedy.CHECK_HOST),
 
-    /** A node was lost too often. */
+    /** A node is quarantined because it failed too often. */
     NODE_QUARANTINED(Severity.WARNING, FaultRemedy.CLEAR_QUARANTINE),
 
     /** A drain has left VMs behind. */
     DRAIN_FAILED(Severity.WARNING, FaultRemedy.DRAIN_AGAIN),
 
-    /** A node fails a probe, gets no lease or declines VMs. */
+    /** A node fails a health check, gets no lease or declines VMs. */
     NODE_UNHEALTHY(Severity.WARNING, FaultRemedy.SEE_EVENTS),
 
-    /** The room that is kept for failures is in use. */
+    /** The capacity that is kept for failures is in use. */
     NO_SPARE_ROOM(Severity.WARNING, FaultRemedy.SEE_CAPACITY),
 
-    /** A rule does not hold. */
+    /** A rule is violated. */
     RULE_BROKEN(Severity.WARNING, FaultRemedy.MEND_RULE),
 
     /** A VM has failed, or is off although it should run. */
@@ -73,22 +73,22 @@ public enum FaultKind implements Labelled {
     /** A drain has saved a VM or shut it down, as somebody has asked. */
     VM_KEPT(Severity.WARNING, FaultRemedy.RESUME_NODE),
 
-    /** The cluster cannot see a VM. */
+    /** The state of a VM is unknown. */
     VM_UNMONITORED(Severity.WARNING, FaultRemedy.EXPLAIN_VM),
 
-    /** A VM should be protected, and cannot be. */
+    /** A VM should be highly available, and cannot be. */
     VM_UNPROTECTED(Severity.WARNING, FaultRemedy.LOWER_CARE),
 
-    /** A VM is in memory, but does not execute or does not answer. */
+    /** A VM is in memory, but is Paused-Critical or unresponsive. */
     VM_HUNG(Severity.ERROR, FaultRemedy.SEE_CONSOLE),
 
     /** A VM that should run is paused or saved. */
     VM_PAUSED(Severity.WARNING, FaultRemedy.EXPLAIN_VM),
 
-    /** A VM could not fail over. */
+    /** A VM would not be able to fail over if its host failed now. */
     VM_UNSAFE(Severity.WARNING, FaultRemedy.VALIDATE),
 
-    /** A host has a registration of a VM that lives elsewhere, and cannot take that VM. */
+    /** A host has a registration of a VM that has failed over to another host, and cannot take that VM. */
     STALE_REGISTRATION(Severity.WARNING, FaultRemedy.NONE),
 
     /** Hyper-V Replica does not keep a VM's replica current. */
@@ -99,16 +99,16 @@ public enum FaultKind implements Labelled {
     /** A replica or restored copy has taken a VM's place, or is running although it was rejected. */
     CONFLICTING_COPY(Severity.ERROR, FaultRemedy.CHOOSE_COPY),
 
-    /** A maintenance run has hosts left, and nobody leads it or has paused it. */
+    /** A rolling update has hosts left, and has lost its orchestrator without being paused. */
     MAINTENANCE_STOPPED(Severity.WARNING, FaultRemedy.RESUME_MAINTENANCE),
-    /** A host has failed in a maintenance run that the cluster has led, and is still out of service. */
+    /** A host has failed in a rolling update that the cluster orchestrated, and is still out of service. */
     MAINTENANCE_FAILED(Severity.WARNING, FaultRemedy.RESUME_NODE),
-    /** A maintenance run or window did not update a host, and no run has since. */
+    /** A rolling update or window did not update a host, and no run has since. */
     UPDATE_MISSED(Severity.WARNING, FaultRemedy.UPDATE_HOST),
     /** News: a VM runs again after a crash. */
     VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
 
-    /** News: a maintenance run has ended or stopped. */
+    /** News: a rolling update has ended or stopped. */
     MAINTENANCE_ENDED(Severity.INFO, FaultRemedy.NONE),
 
     /** A node's Windows cluster does not answer, or has not resumed it. */

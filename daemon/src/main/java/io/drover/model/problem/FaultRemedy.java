@@ -22,10 +22,10 @@ public enum FaultRemedy implements Labelled {
     /** Bring the missing voter back. */
     BRING_VOTER_BACK,
 
-    /** Arm the cluster when the work is done. */
+    /** Resume automatic failover when the work is done. */
     ARM,
 
-    /** Put the lost records back, and then arm the cluster. */
+    /** Restore the cluster database, and then resume automatic failover. */
     RESTORE,
 
     /** Start the cluster. */
@@ -37,7 +37,7 @@ public enum FaultRemedy implements Labelled {
     /** Check the network between two nodes. */
     CHECK_NETWORK,
 
-    /** Check the file server and the way to it. */
+    /** Check the file server and the network path to it. */
     CHECK_STORAGE,
     /** Give the agents' account rights on the share. */
     GRANT_ACCESS,
@@ -63,20 +63,20 @@ public enum FaultRemedy implements Labelled {
     /** Repair the hardware, and clear its faults. */
     CLEAR_FAULTS,
 
-    /** Make room, and repeat the drain. */
+    /** Free some capacity, and repeat the drain. */
     DRAIN_AGAIN,
 
     /** Resume the node, or that of the VM. */
     RESUME_NODE,
-    /** Go on with the maintenance run, or cancel it. */
+    /** Continue the rolling update, or cancel it. */
     RESUME_MAINTENANCE,
-    /** Update the host in a maintenance run, or dismiss its missed update. */
+    /** Update the host in a rolling update, or dismiss its missed update. */
     UPDATE_HOST,
 
-    /** Make room, or change the rule. */
+    /** Free some capacity, or change the rule. */
     MEND_RULE,
 
-    /** Accept the care that the VM can have. */
+    /** Accept the protection level that the VM can have. */
     LOWER_CARE,
 
     /** Choose which copy of the VM to keep. */

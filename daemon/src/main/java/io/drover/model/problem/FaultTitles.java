@@ -16,11 +16,13 @@ public final class FaultTitles {
         String are = vms + (count == 1 ? " is " : " are ");
         return switch (lead.kind()) {
             case NO_COORDINATOR -> "The cluster has no coordinator";
-            case NO_QUORUM -> "Too few voters answer";
+            case NO_QUORUM -> "The cluster has lost quorum";
             case QUORUM_AT_RISK -> "One more failure would stop the cluster";
             case QUORUM_FORCED -> "The quorum is forced";
             case DISARMED ->
-                lead.cause() == Cause.SAFE_MODE ? "The cluster has lost records" : "The cluster is disarmed";
+                lead.cause() == Cause.SAFE_MODE
+                        ? "Safe mode: the cluster database is lost or outdated"
+                        : "Automatic failover is suspended";
             case CLUSTER_STOPPED -> "The cluster is stopped";
             case FENCING_ON_HOLD -> "Failovers are on hold";
             case CLOCK_SKEW -> "The clock of " + subject + " is wrong";
@@ -28,39 +30,39 @@ public final class FaultTitles {
                 count == 1
                         ? "A network path between hosts is broken"
                         : count + " network paths between hosts are broken";
-            case STORAGE_LOST -> subject + " is not reached";
+            case STORAGE_LOST -> subject + " is unreachable";
             case STORAGE_UNKNOWN -> subject + " cannot be checked";
             case FENCING_DEVICE -> "The fencing device of " + subject + " fails its test";
             case NO_COLD_START -> "No VM would start after a power failure";
             case NODE_TOO_OLD -> subject + " needs an upgrade";
-            case NODE_AWAY -> subject + " is away, as planned";
-            case NODE_DOWN -> subject + (lead.cause() == Cause.HOST_DOWN ? " is down" : " is out of contact");
-            case NODE_QUARANTINED -> subject + " was lost too often, and gets no VMs";
+            case NODE_AWAY -> subject + " is offline for maintenance";
+            case NODE_DOWN -> subject + (lead.cause() == Cause.HOST_DOWN ? " is down" : " is unresponsive");
+            case NODE_QUARANTINED -> subject + " is quarantined after repeated failures";
             case DRAIN_FAILED ->
                 subject + (lead.cause() == Cause.HARDWARE_FAULT ? " has a hardware fault, and" : "")
                         + " still has VMs after its drain";
             case NODE_UNHEALTHY -> subject + ailment(lead.cause());
-            case NO_SPARE_ROOM -> "The spare room is gone";
-            case RULE_BROKEN -> "The rule " + subject + " does not hold";
+            case NO_SPARE_ROOM -> "There is too little spare capacity";
+            case RULE_BROKEN -> "The rule " + subject + " is violated";
             case VM_DOWN -> are + "down";
             case VM_KEPT -> are + "stopped for a drain";
-            case VM_UNMONITORED -> are + "out of sight";
-            case VM_UNPROTECTED -> vms + " cannot be protected";
+            case VM_UNMONITORED -> are + "unmonitored";
+            case VM_UNPROTECTED -> vms + " cannot be highly available";
             case VM_HUNG -> are + "hung";
             case VM_PAUSED -> are + "paused or saved";
-            case VM_UNSAFE -> vms + " could not fail over";
+            case VM_UNSAFE -> vms + " would not be able to fail over";
             case CONFLICTING_COPY -> subject + " has conflicting copies on " + Summaries.names(lead.nodes());
             case STALE_REGISTRATION ->
                 count == 1 ? "A host has a stale registration" : "Hosts have " + count + " stale registrations";
             case REPLICATION_FAILING -> are + "not being replicated";
             case REPLICATION_UNKNOWN -> "The replication of " + vms + " cannot be checked";
-            case MAINTENANCE_STOPPED -> "The maintenance run has stopped";
+            case MAINTENANCE_STOPPED -> "The rolling update has stopped";
             case MAINTENANCE_FAILED -> "The update of " + subject + " has failed";
             case UPDATE_MISSED ->
                 Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
                         + " not updated";
-            case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs a look";
-            case UNREADABLE_RECORD -> "A record cannot be read";
+            case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
+            case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
             case VM_RESTARTED, MAINTENANCE_ENDED, OTHER -> lead.line();
         };
     }
@@ -68,7 +70,7 @@ public final class FaultTitles {
     private static String ailment(Cause cause) {
         return switch (cause) {
             case HARDWARE_FAULT -> " has a hardware fault";
-            case NO_LEASE -> " gets no lease";
+            case NO_LEASE -> " cannot renew its lease";
             case DECLINES_VMS -> " takes no VMs";
             default -> " fails a health check";
         };

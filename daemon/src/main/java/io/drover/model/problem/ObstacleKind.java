@@ -18,13 +18,13 @@ public enum ObstacleKind implements Labelled {
     STALE_REGISTRATION,
     /** The host names no folder for the VM's local files. */
     NO_LOCAL_FOLDER,
-    /** The host has no room for the VM's local files. The cause is the folder. */
+    /** The host has too little free space for the VM's local files. The cause is the folder. */
     NO_DISK_SPACE,
-    /** Something in the VM's definition binds it to its own host. The cause says what, such as local-files. */
+    /** Something in the VM's configuration binds it to its own host. The cause says what, such as local-files. */
     PINNED,
     /** The host lacks what the VM needs. The cause is version, guardian, processor or hardware. */
     UNMET_NEED,
-    /** The host does not reach the VM's disks. The cause is the share or the disk. */
+    /** The host cannot reach the VM's disks. The cause is the share or the disk. */
     NO_STORAGE,
     /** The file server still keeps a disk open for a host that has lost it. The cause is the file. */
     FILES_HELD,
@@ -40,15 +40,15 @@ public enum ObstacleKind implements Labelled {
     TOO_MANY_VMS,
     /** No host takes the VM. The parts are the obstacles of the hosts. */
     NO_HOST,
-    /** The VM cannot move live. If that lies in its definition, the cause says what, such as shared-disk. */
+    /** The VM cannot be live migrated. If the reason is in its configuration, the cause says what, such as shared-disk. */
     NOT_LIVE,
-    /** The VM is only watched. */
+    /** The VM is only monitored. */
     WATCHED,
     /** The VM is not in the cluster. */
     NOT_CLUSTERED,
-    /** A rule keeps the VM with one that cannot move live. The cause is that VM. */
+    /** A rule keeps the VM with one that cannot be live migrated. The cause is that VM. */
     PARTNER_STAYS,
-    /** Other VMs are moving to make room on the host. */
+    /** Other VMs are moving to free capacity on the host. */
     ROOM_COMING,
     /** The migration slots of the host are in use, or those of the cluster if no host is named. */
     NO_SLOT,
@@ -58,29 +58,29 @@ public enum ObstacleKind implements Labelled {
     BUSY,
     /** The VM's host does not report it running. */
     NOT_RUNNING,
-    /** The host that is to be left is out of contact. */
+    /** The source host is unresponsive. */
     OUT_OF_CONTACT,
     /** The plan has failed its independent check, which is a bug in Drover. */
     UNSOUND_PLAN,
     /** A drain would leave VMs on the host. The parts are their obstacles. */
     VMS_STAY,
-    /** The VM is not meant to fail over. The cause is its care, or what binds it to its host. */
+    /** The VM is not meant to fail over. The cause is its protection level, or the constraint that keeps it on its host. */
     NOT_PROTECTED,
     /** The VM's priority says that only an operator starts it. */
     NO_AUTO_START,
     /** The lease of the VM's host does not cover it yet. */
     NOT_UNDER_LEASE,
-    /** The VM has used up its restarts. */
+    /** The VM has reached its restart limit. */
     RESTARTS_USED_UP,
     /** Another copy has taken the VM's place, so the VM would not be started. */
     CONFLICTING_COPY,
-    /** The cluster is disarmed. */
+    /** Automatic failover is suspended. */
     DISARMED,
     /** No quorum would be left without the host. */
     NO_QUORUM,
-    /** A rule ties the VM to one that has no host. The cause is that VM. */
+    /** A rule keeps the VM with one that has no host. The cause is that VM. */
     PARTNER_WAITS,
-    /** Another VM may take the room. The cause is that VM. */
+    /** Another VM may take the capacity. The cause is that VM. */
     ROOM_CONTESTED,
     /** The VM starts after one that would not run. The cause is that VM. */
     DEPENDENCY;

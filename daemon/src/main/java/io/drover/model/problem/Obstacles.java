@@ -81,7 +81,7 @@ public final class Obstacles {
         return of(
                 ObstacleKind.NO_LOCAL_FOLDER,
                 "",
-                "names no folder for local disks",
+                "has no folder configured for local disks",
                 "set hypervisor.localFolder on that host");
     }
 
@@ -91,7 +91,7 @@ public final class Obstacles {
                 ObstacleKind.NO_DISK_SPACE,
                 folder,
                 "has less than " + ByteCount.text(bytes) + " free in " + folder,
-                "make room in that folder");
+                "free some space in that folder");
     }
 
     public static Obstacle pinned(MobilityLimit pin, String computer) {
@@ -107,16 +107,15 @@ public final class Obstacles {
     }
 
     public static Obstacle noStorage(String share) {
-        return of(
-                ObstacleKind.NO_STORAGE, share, "does not reach " + share, "repair the host's access to that storage");
+        return of(ObstacleKind.NO_STORAGE, share, "cannot reach " + share, "restore the host's access to that storage");
     }
 
     public static Obstacle filesHeld(String file, NodeId owner) {
         return of(
                 ObstacleKind.FILES_HELD,
                 file,
-                "cannot open " + file + " while it is kept for " + owner,
-                "repair the way of " + owner + " to that storage, or close its files on the file server");
+                "cannot open " + file + " while the file server keeps it open for " + owner,
+                "restore the access of " + owner + " to that storage, or close its files on the file server");
     }
 
     /** The obstacle lies at the host that has the doubt, and its sentence names that host. */
@@ -126,7 +125,7 @@ public final class Obstacles {
             case ACCESS -> "the agent of " + host + " is denied access to " + doubt.subject();
             case KEYS -> "it is not known whether " + host + " has the key of its TPM";
             case NEEDS ->
-                "its needs are not known: " + host
+                "its requirements are not known: " + host
                         + " cannot read its TPM's guardians, its devices or its disks' parents";
         };
         String remedy = switch (doubt.kind()) {
@@ -156,7 +155,7 @@ public final class Obstacles {
     }
 
     private static Obstacle rule(String rule, String why) {
-        return of(ObstacleKind.RULE, rule, why, "do without the rule: drover rules remove " + rule);
+        return of(ObstacleKind.RULE, rule, why, "remove the rule: drover rules remove " + rule);
     }
 
     /** Has no remedy, because the obstacle at the group's own host is the one to remove. */
@@ -179,11 +178,7 @@ public final class Obstacles {
     }
 
     public static Obstacle overcommitted(long bytes) {
-        return of(
-                ObstacleKind.NO_MEMORY,
-                "",
-                "has given out " + ByteCount.text(bytes) + " of memory more than it has",
-                MAKE_ROOM);
+        return of(ObstacleKind.NO_MEMORY, "", "is overcommitted by " + ByteCount.text(bytes) + " of memory", MAKE_ROOM);
     }
 
     public static Obstacle noProcessors() {
@@ -257,7 +252,7 @@ public final class Obstacles {
         if (mobilityLimit.isEmpty() && vm.isWatched()) {
             return watched(vm.id());
         }
-        String why = "it cannot move live"
+        String why = "it cannot be live migrated"
                 + mobilityLimit.map(found -> ", because " + found.text()).orElse("");
         String remedy = vm.traits()
                 .pin()
@@ -270,7 +265,8 @@ public final class Obstacles {
     }
 
     public static Obstacle watched(VmId vm) {
-        return of(ObstacleKind.WATCHED, "", "it is only watched", MOVE_BY_HAND).holding(vm);
+        return of(ObstacleKind.WATCHED, "", "it is only monitored", MOVE_BY_HAND)
+                .holding(vm);
     }
 
     public static Obstacle notClustered(VmId vm) {
@@ -282,13 +278,13 @@ public final class Obstacles {
         return of(
                         ObstacleKind.PARTNER_STAYS,
                         partner.value(),
-                        "it belongs with " + partner + ", which cannot move live",
+                        "a rule keeps it with " + partner + ", which cannot be live migrated",
                         "drain with --force, or stop that VM")
                 .holding(vm);
     }
 
     public static Obstacle roomComing(VmId vm, NodeId host) {
-        return of(ObstacleKind.ROOM_COMING, "", "other VMs are moving to make room on " + host, "drover op list")
+        return of(ObstacleKind.ROOM_COMING, "", "other VMs are moving to free capacity on " + host, "drover op list")
                 .holding(vm)
                 .at(host);
     }
@@ -303,7 +299,8 @@ public final class Obstacles {
     }
 
     public static Obstacle slotsKept() {
-        return of(ObstacleKind.NO_SLOT, "", "the cluster's last slots are kept for other nodes", WAIT);
+        return of(
+                ObstacleKind.NO_SLOT, "", "the cluster's remaining migration slots are reserved for other nodes", WAIT);
     }
 
     public static Obstacle uplinkFull(Rack rack) {
@@ -349,7 +346,11 @@ public final class Obstacles {
     }
 
     public static Obstacle savedByOthers(VmId vm) {
-        return of(ObstacleKind.NOT_RUNNING, "", "waiting for whoever saved it", "drover vm start " + vm.argument())
+        return of(
+                        ObstacleKind.NOT_RUNNING,
+                        "",
+                        "waiting for it to be started: it was saved outside Drover",
+                        "drover vm start " + vm.argument())
                 .holding(vm);
     }
 
@@ -379,7 +380,7 @@ public final class Obstacles {
                         : "no host can take it: ";
             case ROOM_COMING -> "waiting for capacity: ";
             case NO_SLOT, LINK_BUSY -> "waiting for a slot: ";
-            case UNSOUND_PLAN -> "waiting: the plan is not sound: ";
+            case UNSOUND_PLAN -> "waiting: the migration plan is invalid: ";
             default -> "";
         };
         return opening + obstacle.why();
@@ -388,7 +389,7 @@ public final class Obstacles {
     // Why a host cannot be drained.
 
     public static Obstacle outOfContact(NodeId host) {
-        return of(ObstacleKind.OUT_OF_CONTACT, "", "it is out of contact", "drover node show " + host)
+        return of(ObstacleKind.OUT_OF_CONTACT, "", "it is unresponsive", "drover node show " + host)
                 .at(host);
     }
 
@@ -420,7 +421,7 @@ public final class Obstacles {
                 .orElseGet(() -> of(
                         ObstacleKind.NOT_PROTECTED,
                         care,
-                        "it is not protected (care=" + care + ")",
+                        "it is not highly available (care=" + care + ")",
                         "drover vm set " + vm.id().argument() + " care=protected"))
                 .holding(vm.id());
     }
@@ -439,7 +440,7 @@ public final class Obstacles {
         return of(
                         ObstacleKind.NO_AUTO_START,
                         "",
-                        "its priority says that it is not started by itself",
+                        "its priority disables automatic starts",
                         "drover vm set " + vm.argument() + " priority=medium")
                 .holding(vm);
     }
@@ -459,12 +460,16 @@ public final class Obstacles {
     }
 
     public static Obstacle restartsUsedUp(VmId vm) {
-        return of(ObstacleKind.RESTARTS_USED_UP, "", "it has used up its restarts", "drover vm show " + vm.argument())
+        return of(
+                        ObstacleKind.RESTARTS_USED_UP,
+                        "",
+                        "it has reached its restart limit",
+                        "drover vm show " + vm.argument())
                 .holding(vm);
     }
 
     public static Obstacle disarmed() {
-        return of(ObstacleKind.DISARMED, "", "the cluster is disarmed", "drover arm");
+        return of(ObstacleKind.DISARMED, "", "automatic failover is suspended", "drover arm");
     }
 
     public static Obstacle noQuorum(NodeId host) {
@@ -476,13 +481,13 @@ public final class Obstacles {
         return of(
                         ObstacleKind.PARTNER_WAITS,
                         partner.value(),
-                        "a rule ties it to " + partner + ", which has no host",
+                        "a rule keeps it with " + partner + ", which has no host",
                         "drover vm explain " + partner.argument())
                 .holding(vm);
     }
 
     public static Obstacle roomContested(VmSpec vm, VmSpec rival) {
-        String why = "its room may go to " + rival.id()
+        String why = "the capacity that it needs may go to " + rival.id()
                 + (rival.priority() == vm.priority() ? ", so that more VMs fit" : ", whose priority is higher");
         return of(ObstacleKind.ROOM_CONTESTED, rival.id().value(), why, MAKE_ROOM)
                 .holding(vm.id());

@@ -19,25 +19,25 @@ public enum RefusalCode implements Labelled {
     /** The coordinator is too old to read the record. */
     UNREADABLE_RECORD,
 
-    /** The cluster still admits releases that would not understand the change. */
+    /** The cluster functional level still allows releases that would not understand the change. */
     FEATURE_LEVEL,
 
     /** The cluster is stopped. */
     CLUSTER_STOPPED,
 
-    /** The cluster is armed already. */
+    /** Automatic failover is already enabled. */
     ALREADY_ARMED,
 
-    /** The VM would take room that is kept for failures. */
+    /** The VM would take capacity that is kept for failures. */
     SPARE_ROOM,
 
-    /** The VM would wait for itself. */
+    /** The start order would have a circular dependency. */
     START_ORDER_CIRCLE,
 
     /** The VM is to be added as off, but runs. */
     VM_RUNS,
 
-    /** The node has no vote of its own to give up. */
+    /** The node is not a configured voter. */
     NOT_A_VOTER,
 
     /** The agent does not offer the call: it is too old, or the call needs TLS. */

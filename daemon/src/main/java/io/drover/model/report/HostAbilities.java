@@ -28,7 +28,7 @@ import java.util.Set;
  * @param unread the identifiers of its VMs of which it cannot tell all that they need
  * @param copies the VMs of which it has a replica or another copy, so that it cannot register the real one
  * @param copyReports what it knows about those of the copies that are not retired
- * @param retired those of the copies that a takeover has left behind, each with what keeps it from being removed; that is
+ * @param retired those of the copies that a failover has left behind, each with what keeps it from being removed; that is
  *     an empty string until the removal is overdue
  * @param localFolder empty if it takes no VMs with local files
  * @param replications its replicated VMs and its replicas, by upper-case GUID

@@ -28,7 +28,7 @@ public record ClusterSettings(
                 byDefault = "2",
                 least = "1",
                 most = "100",
-                help = "migrations that one node takes part in at a time, in and out")
+                help = "maximum simultaneous migrations per host, incoming and outgoing combined")
         int migrationsPerNode,
 
         @Setting(
@@ -36,21 +36,21 @@ public record ClusterSettings(
                 byDefault = "8",
                 least = "1",
                 most = "1000",
-                help = "migrations in the whole cluster at a time")
+                help = "maximum simultaneous migrations in the cluster")
         int migrationsPerCluster,
 
         @Setting(
-                label = "Tries of a move",
+                label = "Migration attempts",
                 byDefault = "3",
                 least = "1",
                 most = "100",
-                help = "tries of a move before it counts as failed")
+                help = "number of attempts before a migration counts as failed")
         int attemptsPerStep,
 
         @Setting(
-                label = "Wait between tries",
+                label = "Delay between attempts",
                 byDefault = "1s",
-                help = "wait before the second try; doubles, up to 60s")
+                help = "delay before the second attempt; doubles with each attempt, up to 60s")
         Duration retryDelay,
 
         @Setting(label = "Keep operations for", byDefault = "7d", help = "how long a finished operation is kept")
@@ -60,13 +60,13 @@ public record ClusterSettings(
                 label = "Bandwidth of a migration",
                 byDefault = "0",
                 isRate = true,
-                help = "limit of one migration, bytes a second, such as 100MiB; 0: none")
+                help = "bandwidth limit of one migration in bytes per second, such as 100MiB; 0: no limit")
         long migrationBandwidth,
 
         @Setting(
                 label = "Longest blackout",
                 byDefault = "50ms",
-                help = "longest blackout that a live migration may aim at")
+                help = "target for the longest pause of a guest during a live migration")
         Duration downtimeLimit,
 
         @Setting(label = "Longest migration", byDefault = "30m", help = "longest time that one live migration may take")

@@ -34,7 +34,7 @@ public record FailoverPolicy(
                 label = "Suspect a host after",
                 byDefault = "2s",
                 least = "500ms",
-                help = "a node is suspected after this long without a report or a renewal")
+                help = "a node is suspected to have failed after this long without a report or a lease renewal")
         Duration suspectAfter,
 
         @Setting(
@@ -42,7 +42,7 @@ public record FailoverPolicy(
                 byDefault = "4",
                 least = "1",
                 most = "100",
-                help = "VMs that are starting on one node at a time")
+                help = "maximum simultaneous VM starts per host")
         int startsPerNode,
 
         @Setting(
@@ -52,12 +52,16 @@ public record FailoverPolicy(
         Duration restartWindow,
 
         @Setting(
-                label = "Losses before a quarantine",
+                label = "Host failures before quarantine",
                 byDefault = "3",
-                help = "departures within the window that put a node into quarantine; 0: never")
+                help = "number of failures within failover.quarantineWindow that puts a node into quarantine;"
+                        + " 0: never")
         int quarantineAfter,
 
-        @Setting(label = "Count losses for", byDefault = "1h", help = "how far back departures count")
+        @Setting(
+                label = "Count host failures for",
+                byDefault = "1h",
+                help = "how long a node's failure counts towards quarantine")
         Duration quarantineWindow,
 
         @Setting(label = "Length of a quarantine", byDefault = "2h", help = "how long a quarantine lasts")

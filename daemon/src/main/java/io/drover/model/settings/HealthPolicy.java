@@ -7,10 +7,11 @@ import java.util.Map;
 /** What the cluster does about hosts and storage that are failing. */
 public record HealthPolicy(
         @Setting(
-                label = "Hosts emptied at a time",
+                label = "Hosts evacuated at a time",
                 byDefault = "2",
                 most = "1000",
-                help = "the most hosts that are closed and emptied for their health at a time; others are only avoided")
+                help = "maximum number of unhealthy hosts that are evacuated at a time; further unhealthy hosts"
+                        + " are only avoided in placement")
         int budget,
 
         @Setting(
@@ -27,20 +28,20 @@ public record HealthPolicy(
         Duration storageWait,
 
         @Setting(
-                label = "Empty a slow host after",
+                label = "Evacuate a slow host after",
                 byDefault = "2m",
-                help =
-                        "how long a host is avoided for slow storage, or for failed starts and moves, before it is emptied; 0: never")
+                help = "how long a host is avoided for slow storage, or for failed starts and moves, before it"
+                        + " is evacuated; 0: never")
         Duration emptyAfter,
 
         @Setting(
-                label = "Relieve a host after",
+                label = "Balance an overloaded host after",
                 byDefault = "15m",
-                help = "how long a host's processors must be overloaded before a balance relieves it")
+                help = "how long a host's processors must be overloaded before balancing moves VMs off it")
         Duration overloadAfter,
 
         @Setting(
-                label = "Empty a host with a hardware fault",
+                label = "Evacuate a host with a hardware fault",
                 byDefault = "true",
                 help =
                         "whether the VMs of a host with an uncorrected or fatal hardware error migrate away; false in clusters from before 0.4.0")

@@ -16,7 +16,7 @@ import java.util.Objects;
  */
 public record LeaseTerms(
         @Setting(
-                label = "Length of a lease",
+                label = "Lease duration",
                 byDefault = "12250ms",
                 least = "1ms",
                 most = "1h",
@@ -33,7 +33,7 @@ public record LeaseTerms(
         Duration renewEvery,
 
         @Setting(
-                label = "Pause VMs before the end",
+                label = "Pause VMs before lease expiry",
                 byDefault = "1s",
                 least = "1ms",
                 most = "1h",
@@ -44,7 +44,7 @@ public record LeaseTerms(
                 label = "Keep VMs paused for",
                 byDefault = "6s",
                 most = "7d",
-                help = "how long after the end a paused VM is kept for a resume without a restart")
+                help = "how long after lease expiry a VM stays paused, so that it can resume without a restart")
         Duration keepPaused,
 
         @Setting(
@@ -66,7 +66,7 @@ public record LeaseTerms(
                 label = "Clock drift",
                 byDefault = "500",
                 most = "100000",
-                help = "how far a monotonic clock may run from real time, in millionths")
+                help = "maximum drift of a host's monotonic clock, in parts per million")
         int driftPpm) {
 
     public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
@@ -113,11 +113,11 @@ public record LeaseTerms(
 
     /** Returns the longest outage that pauses no VM; zero if any may. */
     @Setting(
-            label = "Outage that passes unnoticed",
+            label = "Tolerated network interruption",
             byDefault = "10s",
             most = "50m",
-            help =
-                    "the longest outage of a network or an agent that no VM notices; sets lease.duration, and a failover takes about 3 s longer")
+            help = "the longest interruption of a network or an agent that pauses no VM; sets"
+                    + " lease.duration, and a failover takes about 3 s longer")
     public Duration blip() {
         return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundBlip()));
     }

@@ -7,26 +7,29 @@ import java.time.Duration;
 
 /** When the cluster updates its hosts by itself, and the terms of the runs that it leads. */
 public record MaintenancePolicy(
-        @Setting(label = "Window", help = "when the cluster updates its hosts, each week or month; empty: never")
+        @Setting(
+                label = "Maintenance window",
+                help = "the weekly or monthly period in which rolling updates begin; empty: never")
         MaintenanceWindow window,
 
         @Setting(
                 label = "VMs that cannot leave",
                 byDefault = "fail",
-                help = "what a run that the cluster leads does with VMs that cannot leave a host")
+                help = "what a rolling update that the cluster orchestrates does with VMs that cannot leave a host")
         Immovable immovable,
 
         @Setting(
-                label = "Reboot under other VMs",
+                label = "Reboot despite other VMs",
                 byDefault = "false",
-                help = "whether such a run reboots a host under VMs that are only watched, or are not in the cluster")
+                help = "whether a rolling update reboots a host that still runs VMs which are monitor only or"
+                        + " not in the cluster")
         boolean leaveOthers,
 
         @Setting(
                 label = "Time limit",
                 byDefault = "3h",
                 least = "1s",
-                help = "the longest time for its update of a host, for a drain and for each wait")
+                help = "time limit in a rolling update for each update command, drain and wait")
         Duration limit) {
 
     public static final SettingTable<MaintenancePolicy> SETTINGS =

@@ -12,33 +12,33 @@ public record PlacementPolicy(
                 byDefault = "" + Limits.VMS_PER_NODE,
                 least = "1",
                 most = "" + Limits.VMS_PER_NODE,
-                help = "the most VMs that one node is given")
+                help = "maximum number of VMs on one host")
         int vmsPerNode,
 
         @Setting(
                 label = "Processor ratio",
                 byDefault = "0",
                 most = "1000",
-                help = "the most virtual processors for each logical processor of a host; 0: no limit")
+                help = "maximum virtual processors for each logical processor of a host; 0: no limit")
         int cpuRatio,
 
         @Setting(
                 label = "Spare hosts",
                 byDefault = "0",
                 most = "" + Limits.SPARE_HOSTS,
-                help = "host failures for which room is kept by refusing starts")
+                help = "number of host failures for which capacity is reserved; starts that would use it are refused")
         int spareHosts,
 
         @Setting(
-                label = "Make room for higher priorities",
+                label = "Preempt lower priorities",
                 byDefault = "false",
-                help = "whether VMs of lower priority are shut down for a VM that finds no room")
+                help = "whether VMs of lower priority are shut down when no host has capacity for a VM")
         boolean preempt,
 
         @Setting(
                 label = "Balance",
                 byDefault = "manual",
-                help = "when memory use is evened out, and overloaded hosts are relieved")
+                help = "when VMs are migrated to even out memory use and to relieve overloaded hosts")
         BalanceMode balance,
 
         @Setting(

@@ -6,12 +6,12 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Where the definition of a Hyper-V VM lies. The VM begins in its <em>root</em>, and each takeover puts a copy into a new
+ * Where the definition of a Hyper-V VM lies. The VM begins in its <em>root</em>, and each failover puts a copy into a new
  * folder, {@code ROOT\drover\GUID\NUMBER-GENERATION-TAG}. Paths are those of the hosts, and their case does not matter.
  *
  * @param root the folder that the VM was created in, or last moved to
  * @param identifier the VM's GUID
- * @param copy the name of the takeover's folder; empty for the original
+ * @param copy the name of the failover's folder; empty for the original
  */
 public record DefinitionPath(String root, String identifier, String copy) {
     private static final Pattern FILE = Pattern.compile(
@@ -85,7 +85,7 @@ public record DefinitionPath(String root, String identifier, String copy) {
         return name.matches() ? OptionalLong.of(Long.parseLong(name.group(2))) : OptionalLong.empty();
     }
 
-    /** Returns the folder that holds the folders of all takeovers. */
+    /** Returns the folder that holds the folders of all failovers. */
     public String copies() {
         return root + "\\drover\\" + identifier;
     }

@@ -33,7 +33,7 @@ public record Need(Kind kind, List<String> anyOf) {
         return switch (kind) {
             case VERSION -> "cannot run configuration version " + value;
             case GUARDIAN -> "lacks the key of its TPM";
-            case PROCESSOR -> "has no processors of " + value + ", on which it runs";
+            case PROCESSOR -> "lacks the " + value + " processors on which the VM is running";
             case HARDWARE -> "has no " + value;
         };
     }

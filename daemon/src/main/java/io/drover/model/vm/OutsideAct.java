@@ -36,6 +36,6 @@ public record OutsideAct(Kind kind, NodeId node, Optional<Instant> at) {
 
     /** Returns the event for a record that follows a VM which was, for example, "moved to" a node. */
     public static String followed(String act, NodeId node) {
-        return "was " + act + " " + node + " by somebody else, and the cluster follows";
+        return "was " + act + " " + node + " outside Drover, and the cluster has recorded the change";
     }
 }

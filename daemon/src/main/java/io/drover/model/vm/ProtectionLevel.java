@@ -1,6 +1,6 @@
 package io.drover.model.vm;
 
-/** How much the cluster does for a VM, from least to most. */
+/** What Drover does for a VM, in ascending order: monitor only, migration only, highly available. */
 public enum ProtectionLevel {
     /** Shown with its health, and never touched. */
     WATCHED,

@@ -12,7 +12,7 @@ public enum ReplicationFindingKind implements Labelled {
     OVERDUE(ReplicationHealth.FAILING),
     /** The VM's host cannot read the state or the time of the last copy. */
     UNREADABLE(ReplicationHealth.UNKNOWN),
-    /** The VM's host is out of contact, or reports no replication although a replica exists. */
+    /** The VM's host is unresponsive, or reports no replication although a replica exists. */
     UNREPORTED(ReplicationHealth.UNKNOWN),
     /** Hyper-V is changing the relationship. */
     IN_TRANSITION(ReplicationHealth.WARNING),

@@ -39,44 +39,47 @@ public record VmSpec(
         @Setting(
                 label = "Memory",
                 least = "1MiB",
-                help = "its memory, which changes only while it is off, or to what it runs with")
+                help = "the VM's memory; while the VM runs, it can only be set to the current amount")
         long memory,
 
         @Setting(
                 label = "Processors",
                 byDefault = "1",
                 least = "1",
-                help = "its virtual processors, which change only while it is off")
+                help = "the number of virtual processors; can be changed only while the VM is off")
         int cpus,
 
         List<DiskSpec> disks,
         List<String> networks,
 
-        @Setting(label = "Priority", byDefault = "medium", help = "the order of starting and moving")
+        @Setting(label = "Priority", byDefault = "medium", help = "the order in which VMs are started and migrated")
         Priority priority,
 
-        @Setting(label = "Preferred hosts", help = "where it should run, best first")
+        @Setting(label = "Preferred owners", help = "the hosts on which the VM should run, most preferred first")
         List<NodeId> preferredOwners,
 
-        @Setting(label = "Possible hosts", help = "where it may run, or anywhere if there are none")
+        @Setting(label = "Possible owners", help = "the hosts on which the VM may run; empty: all hosts")
         List<NodeId> possibleOwners,
 
-        @Setting(label = "Moves live", byDefault = "true", help = "whether it can move without being stopped")
+        @Setting(label = "Live migration", byDefault = "true", help = "whether the VM can move without being stopped")
         boolean liveMigratable,
 
         @Setting(
                 label = "Failback",
                 byDefault = "policy",
-                help = "whether it returns to a node that is back in service")
+                help = "whether the VM returns to a node that is back in service")
         FailbackMode failback,
 
-        @Setting(label = "Restarts in place", byDefault = "3", help = "restarts in place within failover.restartWindow")
+        @Setting(
+                label = "Restarts in place",
+                byDefault = "3",
+                help = "maximum restarts on the same host within failover.restartWindow")
         int maxRestarts,
 
         @Setting(
                 label = "Restarts elsewhere",
                 byDefault = "3",
-                help = "restarts on other nodes within failover.restartWindow, after those in place")
+                help = "maximum restarts on other hosts within failover.restartWindow, after those on the same host")
         int maxRelocates,
 
         String bootImage,
@@ -86,39 +89,43 @@ public record VmSpec(
         @Setting(
                 label = "Restart after a shutdown",
                 byDefault = "false",
-                help = "whether it starts again after a shutdown from inside")
+                help = "whether the VM starts again after a shutdown from inside the guest")
         boolean restartAfterShutdown,
 
         boolean isResizePending,
 
-        @Setting(label = "Starts after", help = "what must be ready before it starts, if that is starting too")
+        @Setting(
+                label = "Starts after",
+                help = "the VMs that must be ready before this VM starts, if they are starting too")
         List<VmId> startAfter,
 
         @Setting(
                 label = "Ready after",
                 byDefault = "0s",
                 most = "1h",
-                help = "how long it must have run before the VMs that start after it do")
+                help = "how long the VM must have run before the VMs that depend on it start")
         Duration readyAfter,
 
         @Setting(
                 label = "Ready when",
-                help = "what the VMs that start after it wait for as well, for up to ten minutes")
+                help = "an additional condition that dependent VMs wait for, for up to ten minutes")
         ReadySign readyWhen,
 
         @Setting(
-                label = "Reset when silent for",
+                label = "Reset when unresponsive for",
                 byDefault = "0s",
                 most = "1d",
-                help = "how long its guest may be silent before it is reset, which counts as a restart; 0: never")
+                help = "how long the guest may be unresponsive before it is reset, which counts as a restart;"
+                        + " 0: never")
         Duration resetAfter,
 
         Optional<MachineSpec> machine,
 
         @Setting(
-                label = "Care",
+                label = "Protection level",
                 byDefault = "protected",
-                help = "whether it is never touched, is also drained and balanced, or also fails over")
+                help = "the protection level: monitor only (watched), migration only (moved) or highly"
+                        + " available (protected)")
         ProtectionLevel care,
 
         VmTraits traits,

@@ -165,7 +165,7 @@ public final class Guard {
         switch (duty) {
             case NONE -> tell(Severity.INFO, "the lease is valid again");
             case HOLD -> {
-                String why = duties.isLeaseValid(loop.nanos()) ? "may have had a gap" : "is about to end";
+                String why = duties.isLeaseValid(loop.nanos()) ? "may have been interrupted" : "is about to end";
                 tell(Severity.WARNING, "the lease " + why + ": running guests are paused");
             }
             case KILL -> tell(Severity.WARNING, "the lease has ended: guests that still run are turned off");
@@ -310,7 +310,8 @@ public final class Guard {
     private void held(VmId vm, Optional<Throwable> failure) {
         if (failure.isPresent()) {
             watch.notHeld(vm);
-            log.detail(() -> "vm " + vm + " is not held: " + failure.get().getMessage());
+            log.detail(
+                    () -> "vm " + vm + " could not be paused: " + failure.get().getMessage());
             return;
         }
         // The agent may have regained its lease and cleared the mark while the host was pausing this guest.
@@ -321,7 +322,7 @@ public final class Guard {
         holding.done(vm::equals, loop.nanos());
         tell(
                 Severity.WARNING,
-                "vm " + vm + " is held paused, because the node's lease is expiring and the agent has not paused it");
+                "vm " + vm + " is paused, because the node's lease is expiring and the agent has not paused it");
     }
 
     private void ended(VmId vm, Optional<Throwable> failure) {
@@ -346,7 +347,8 @@ public final class Guard {
         if (hasGuests()) {
             tell(
                     Severity.WARNING,
-                    "the guard stops while guests are running, so the watchdog stays armed until the next guard starts");
+                    "the watchdog process stops while guests are running, so the hardware watchdog stays"
+                            + " armed until that process starts again");
             return;
         }
         feeder.release();

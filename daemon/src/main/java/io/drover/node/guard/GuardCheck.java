@@ -47,11 +47,11 @@ public final class GuardCheck {
     /** Returns why the node should get no VMs, worded to follow its name. Empty if the guard is healthy. */
     public Optional<String> trouble() {
         if (isSilentFor(SILENCE, page.beat())) {
-            return Optional.of("has no guard to pause its VMs if its agent hangs");
+            return Optional.of("has no watchdog process to pause its VMs if its agent hangs");
         }
         return page.isGuardOf(version)
                 ? Optional.empty()
-                : Optional.of("has a guard of another version than its agent");
+                : Optional.of("has a watchdog process whose version differs from the agent's");
     }
 
     /**
@@ -73,7 +73,7 @@ public final class GuardCheck {
         if (!isSilentFor(SILENCE, beat) && !page.isGuardOf(version)) {
             reason = Optional.of("its version differs from that of the agent");
         } else if (isSilentFor(SILENCE_LIMIT, beat) && nanos.getAsLong() - patientSince > grace.toNanos()) {
-            reason = Optional.of("it has not looked at the deadlines for " + grace.toSeconds() + " s");
+            reason = Optional.of("it has not checked the lease for " + grace.toSeconds() + " s");
             if (beat == 0) {
                 grace = TimeOrder.shorter(grace.multipliedBy(2), START_LIMIT_MAX);
             }

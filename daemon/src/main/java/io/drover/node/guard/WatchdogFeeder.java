@@ -46,8 +46,9 @@ final class WatchdogFeeder {
         if (isTooLate && !isToldTooLate) {
             tell.accept(
                     Severity.ERROR,
-                    "the watchdog's " + timeout.toMillis() + " ms are too long for the cluster's leases: a host"
-                            + " whose guard hangs is reset too late to prove anything (expected: at most "
+                    "the hardware watchdog's " + timeout.toMillis()
+                            + " ms are too long for the cluster's leases: a host whose watchdog process hangs is reset"
+                            + " too late to prevent split brain (expected: at most "
                             + page.fresh().plus(page.killTime()).toMillis() + " ms, or a longer lease.duration)");
         }
         isToldTooLate = isTooLate;
@@ -61,7 +62,7 @@ final class WatchdogFeeder {
             hasFailed = false;
         } catch (IOException e) {
             if (!hasFailed) {
-                tell.accept(Severity.ERROR, "the watchdog cannot be fed, this host will be reset: " + e);
+                tell.accept(Severity.ERROR, "the hardware watchdog cannot be fed, this host will be reset: " + e);
                 hasFailed = true;
             }
         }
@@ -72,7 +73,7 @@ final class WatchdogFeeder {
         try {
             watchdog.release();
         } catch (IOException e) {
-            tell.accept(Severity.WARNING, "the watchdog could not be disarmed: " + e);
+            tell.accept(Severity.WARNING, "the hardware watchdog could not be disarmed: " + e);
         }
     }
 }

@@ -195,7 +195,7 @@ final class ActionRunner {
     private void survey(Management host, long id) {
         loop.when(host.survey(), (found, failure) -> {
             if (failure != null) {
-                log.detail(() -> "the definitions of the VMs could not be read: " + failure.getMessage());
+                log.detail(() -> "the configurations of the VMs could not be read: " + failure.getMessage());
             }
             back.accept(new NodeEvent.Surveyed(id, failure == null ? Optional.of(found) : Optional.empty()));
         });

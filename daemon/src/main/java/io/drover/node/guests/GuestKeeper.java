@@ -207,12 +207,12 @@ public final class GuestKeeper {
             }
         } catch (RuntimeException e) {
             // The core may now wait for something that was never begun. A new one reads everything again.
-            log.defect("a step of the agent broke off", e);
+            log.defect("a step of the agent failed unexpectedly", e);
             if (!hasFailed) {
                 hasFailed = true;
                 loop.after(REJOIN_AFTER, () -> {
                     if (!isClosed) {
-                        others.rejoin("a step of its agent broke off: " + e);
+                        others.rejoin("a step of its agent failed unexpectedly: " + e);
                     }
                 });
             }

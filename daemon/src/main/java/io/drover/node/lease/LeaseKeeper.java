@@ -216,7 +216,7 @@ public final class LeaseKeeper {
     /** Passes the voter set from the records to the lease and to this node's voter. */
     public void votersAre(VoterSet found) {
         loop.execute(() -> learn(found));
-        noted("keep the voters", localVoter.learn(found));
+        noted("save the voters", localVoter.learn(found));
     }
 
     /** Updates the estimate of how long self-fencing takes, so that it starts that much earlier. */
@@ -264,7 +264,7 @@ public final class LeaseKeeper {
                 }
             }
         });
-        noted("keep the length of leases", localVoter.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
+        noted("save the lease duration", localVoter.termsAre(next).thenRun(() -> loop.execute(() -> terms = next)));
     }
 
     /** Takes the address at which a node last joined, unless this host knows one. */

@@ -219,7 +219,7 @@ public final class LocalVoter {
             }
             if (isBlank) {
                 return CompletableFuture.failedStage(new IllegalStateException(
-                        "this voter does not know yet for how long it may have promised before it was started"));
+                        "this voter does not know yet how long the leases were that it granted before it restarted"));
             }
             voter.revoke(node, incarnation);
         }

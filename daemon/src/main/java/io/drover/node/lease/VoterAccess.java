@@ -78,6 +78,6 @@ public final class VoterAccess {
         return address(voter)
                 .map(call)
                 .orElseGet(() -> CompletableFuture.failedFuture(
-                        new IllegalStateException("it is unknown where " + voter + " is reached")));
+                        new IllegalStateException("the address of " + voter + " is unknown")));
     }
 }

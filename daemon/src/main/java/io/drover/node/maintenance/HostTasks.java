@@ -21,8 +21,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Collectors;
 
 /**
- * Runs this host's two commands for the maintenance run, one at a time, also across restarts of the agent. It goes
- * by the stored run, so no caller can have a host updated out of turn. Runs on the node's loop.
+ * Runs this host's update and reboot commands, one at a time, also across restarts of the agent. It checks the
+ * stored rolling update, so no caller can have a host updated out of turn. Runs on the node's loop.
  */
 public final class HostTasks {
     /** In characters. */

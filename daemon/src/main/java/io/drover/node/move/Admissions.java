@@ -118,7 +118,7 @@ final class Admissions {
             } else if (standing.hasSession(vm) || underWay.contains(vm)) {
                 refuse(busy(
                         RefusalCause.NOT_ACCEPTING,
-                        "node " + ports.self() + " still deals with another migration of VM '" + vm + "'"));
+                        "node " + ports.self() + " is still handling another migration of VM '" + vm + "'"));
             } else if (underWay.size() >= UNDER_WAY_MAX) {
                 refuse(busy(
                         RefusalCause.NO_SLOT,

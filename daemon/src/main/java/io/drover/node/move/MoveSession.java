@@ -249,7 +249,7 @@ abstract class MoveSession {
         } else if (cause instanceof Permit.GoneException) {
             return new MigrationEvent.ActFailed(
                     act,
-                    "VM '" + vm + "' may not execute on '" + ports.self() + "': the lease has ended",
+                    "VM '" + vm + "' may not run on '" + ports.self() + "': the lease has ended",
                     "check whether that node is in contact with a majority of the voters");
         }
         ports.log().defect("vm " + vm + ": " + act + " failed unexpectedly", cause);

@@ -108,7 +108,10 @@ public final class StorageMoves {
         Duration took = Duration.ofNanos(ports.loop().nanos() - running.begunNanos);
         MigrationResult result = running.move.result(ports.self(), outcome, why, remedy, took);
         Severity severity = outcome == Outcome.FAILED ? Severity.WARNING : Severity.INFO;
-        tell(running, severity, outcome == Outcome.SUCCEEDED ? "its files have moved" : "its files stay: " + why);
+        tell(
+                running,
+                severity,
+                outcome == Outcome.SUCCEEDED ? "its files have moved" : "its files were not moved: " + why);
         write(running, result);
         changed.run();
     }

@@ -49,7 +49,7 @@ public final class Irreversible implements ScratchRemovals {
                         grounds == Grounds.STOP_REQUESTED ? Severity.INFO : Severity.WARNING,
                         EventKind.VM,
                         vm,
-                        (grace.isZero() ? "loses its power on " : "is asked to shut down on ") + host + ": "
+                        (grace.isZero() ? "is powered off on " : "is asked to shut down on ") + host + ": "
                                 + grounds.text());
         };
         log.tell(reason.on(host).restingOn(grounds));

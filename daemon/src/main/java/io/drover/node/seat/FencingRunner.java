@@ -122,8 +122,8 @@ public final class FencingRunner {
                                 Severity.WARNING,
                                 EventKind.QUORUM,
                                 "voters",
-                                "are put on record again, version " + known.version()
-                                        + ": the records had an older set"))));
+                                "are stored again, version " + known.version()
+                                        + ": the cluster database had an older set"))));
     }
 
     /** Sends the queries that are due. */
@@ -159,7 +159,7 @@ public final class FencingRunner {
         when(question, () -> VOTER_PAUSE, answer.thenApply(left -> new Timed<>(left, time.instant())), timed -> {
             asking.revoked(voter, duty.node(), duty.incarnation(), sentAt, timed.at, timed.value);
             log.detail(() -> "fencing " + duty.node() + ": " + voter + " has revoked incarnation " + duty.incarnation()
-                    + "; its last promise ends in " + timed.value.toMillis() + " ms");
+                    + "; the last lease that it granted ends in " + timed.value.toMillis() + " ms");
         });
     }
 

@@ -155,7 +155,7 @@ final class RecordMirror {
         partsToRead--;
         if (failure != null) {
             isIncomplete = true;
-            log.detail(() -> "the records could not be read: " + failure);
+            log.detail(() -> "the cluster database could not be read: " + failure);
         }
         if (partsToRead > 0) {
             return;

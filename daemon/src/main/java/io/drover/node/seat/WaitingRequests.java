@@ -48,7 +48,7 @@ final class WaitingRequests {
             answer.completeExceptionally(new RequestException(RequestError.of(
                     ErrorKind.REFUSED,
                     "the request is not accepted",
-                    LIMIT + " others wait",
+                    LIMIT + " other requests are waiting",
                     "try again in a few seconds")));
             return false;
         }

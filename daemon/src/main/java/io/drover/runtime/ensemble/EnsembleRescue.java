@@ -96,7 +96,7 @@ final class EnsembleRescue {
                             Severity.ERROR,
                             EventKind.QUORUM,
                             "ZooKeeper",
-                            "is forced to go on without " + String.join(", ", lost) + ": " + context.getReason())
+                            "is forced to continue without " + String.join(", ", lost) + ": " + context.getReason())
                     .by(context.getActor()));
             process.stop();
             forcing.carryOut(plan.get());

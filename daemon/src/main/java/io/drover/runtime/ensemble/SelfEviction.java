@@ -39,7 +39,7 @@ public record SelfEviction(LeaveMarks marks, NodeId node, RecordStore records, R
 
     void finish() throws IOException {
         PrivateFiles.write(marks.left(), "");
-        LOG.info("node {}: leaves for good", node);
+        LOG.info("node {}: is evicted", node);
         end.run();
     }
 }

@@ -39,7 +39,7 @@ public record StoredEnsemble(ZooKeeperConfig config, EnsembleStore store) implem
     }
 
     private static RequestException unanswered(IOException cause) {
-        return notNow("the coordination service does not answer: " + cause.getMessage());
+        return notNow("ZooKeeper does not answer: " + cause.getMessage());
     }
 
     private static RequestException notNow(String why) {

@@ -87,7 +87,7 @@ public final class GuardProcess {
             throw new RequestException(RequestError.of(
                     ErrorKind.FAILED,
                     "the agent does not start",
-                    "it cannot look at its guard: " + e.getMessage(),
+                    "it cannot check its watchdog process: " + e.getMessage(),
                     "look at " + file));
         }
     }
@@ -99,7 +99,8 @@ public final class GuardProcess {
      */
     public static void run(AgentConfig config) throws IOException {
         Path folder = folder(config.dataDirectory());
-        GuardLock lock = GuardLock.take(folder).orElseThrow(() -> new IOException("another guard holds " + folder));
+        GuardLock lock =
+                GuardLock.take(folder).orElseThrow(() -> new IOException("another watchdog process holds " + folder));
         try {
             LogSetup.inBackground();
             new GuardProcess().guard(config);
@@ -137,7 +138,7 @@ public final class GuardProcess {
             // Loading takes seconds on a busy host, and a stop that waited for it would leave the watchdog armed.
             threads.execute(() -> {
                 CodeInMemory.ofGuard(restraint);
-                LOG.info("guards the guests of {}", config.node());
+                LOG.info("watches the guests of {}", config.node());
             });
             threads.execute(() -> watchFolder(memory, folder));
             if (config.hypervisor() instanceof HypervisorConfig.Hyperv
@@ -173,7 +174,8 @@ public final class GuardProcess {
     private static void testLastResort(PortRestraint restraint) {
         WorkerAccess.obtain()
                 .ifPresent(why -> LOG.error(
-                        "cannot end the VMs' worker processes, so they would run on if Hyper-V hangs when the lease ends: {}",
+                        "cannot end the VMs' worker processes, so they would keep running if Hyper-V hangs when"
+                                + " the lease ends: {}",
                         why));
         WorkerSelfTest test = new WorkerSelfTest(WorkerProcess::survey, LOG);
         while (!Thread.currentThread().isInterrupted()) {
@@ -197,7 +199,7 @@ public final class GuardProcess {
         isTold = true;
         try {
             if (!ended.await(2 * LAST_WATCH.toMillis(), TimeUnit.MILLISECONDS)) {
-                LOG.warn("the guard did not stop cleanly");
+                LOG.warn("the watchdog process did not stop cleanly");
             }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
@@ -209,7 +211,7 @@ public final class GuardProcess {
         Optional<Duration> found = WatchdogDevice.timeout(WatchdogDevice.FACTS, watchdog.device());
         found.filter(actual -> !actual.equals(watchdog.timeout()))
                 .ifPresent(actual -> LOG.warn(
-                        "watchdog: {} is set to {} s, and watchdog.timeout says {} ms: what it is set to counts",
+                        "watchdog: {} is set to {} s, and watchdog.timeout says {} ms: the device's value applies",
                         watchdog.device(),
                         actual.toSeconds(),
                         watchdog.timeout().toMillis()));
@@ -228,7 +230,7 @@ public final class GuardProcess {
                     WorkerProcess::end,
                     () -> WorkerProcess.survey().guids().values());
         } else if (config.isWitness()) {
-            throw new IOException("a witness has no guests to guard");
+            throw new IOException("a witness has no guests, and needs no watchdog process");
         }
         throw new AssertionError("unhandled hypervisor: " + config.hypervisor());
     }
@@ -239,13 +241,16 @@ public final class GuardProcess {
         }
         WatchdogConfig wanted = config.watchdog().get();
         if (!Files.exists(wanted.device())) {
-            LOG.error("watchdog: there is no {}; a host whose guard hangs is not reset", wanted.device());
+            LOG.error("watchdog: there is no {}; a host whose watchdog process hangs is not reset", wanted.device());
             return Watchdog.NONE;
         }
         try {
             return WatchdogDevice.open(wanted.device());
         } catch (IOException e) {
-            LOG.error("watchdog: {} cannot be opened, a host whose guard hangs is not reset: {}", wanted.device(), e);
+            LOG.error(
+                    "watchdog: {} cannot be opened, a host whose watchdog process hangs is not reset: {}",
+                    wanted.device(),
+                    e);
             return Watchdog.NONE;
         }
     }

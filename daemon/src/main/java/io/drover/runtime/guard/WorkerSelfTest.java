@@ -41,7 +41,7 @@ final class WorkerSelfTest {
             List<Long> ids = survey.processIdsOf(guid);
             if (before != WorkerSighting.FOUND && !ids.isEmpty()) {
                 sightings.put(guid, WorkerSighting.FOUND);
-                log.info("vm {} runs in worker process {}, which the guard may end", vm, ids.get(0));
+                log.info("vm {} runs in worker process {}, which the watchdog process may end", vm, ids.get(0));
             } else if (before == null) {
                 sightings.put(guid, WorkerSighting.MISSED_ONCE);
             } else if (before == WorkerSighting.MISSED_ONCE) {

@@ -93,7 +93,7 @@ record SelfTestAgent(Path configFile) implements AgentUnderTest {
                     now.plusNanos(deadlines.holdAt() - nanos),
                     now.plusNanos(deadlines.killAt() - nanos).plus(page.killTime()));
         } catch (IOException e) {
-            throw RehearsalFailure.hindered("the guard's deadlines cannot be read: " + e.getMessage());
+            throw RehearsalFailure.hindered("the watchdog process's deadlines cannot be read: " + e.getMessage());
         }
     }
 

@@ -115,8 +115,8 @@ public final class VerificationServer extends VerificationServiceGrpc.Verificati
 
     private HostCheckServiceBlockingStub stub(NodeId node, Duration limit) {
         Channel channel = agents.apply(node)
-                .orElseThrow(
-                        () -> Status.UNAVAILABLE.withDescription("it is away").asRuntimeException());
+                .orElseThrow(() ->
+                        Status.UNAVAILABLE.withDescription("it is unreachable").asRuntimeException());
         return HostCheckServiceGrpc.newBlockingStub(channel).withDeadlineAfter(limit);
     }
 

@@ -93,7 +93,7 @@ public final class AgentMaintenance extends ChoreServiceGrpc.ChoreServiceImplBas
         Optional<Channel> agent = cluster.agent(step.node());
         if (agent.isEmpty()) {
             return CompletableFuture.failedStage(
-                    Status.UNAVAILABLE.withDescription("it is away").asRuntimeException());
+                    Status.UNAVAILABLE.withDescription("it is unreachable").asRuntimeException());
         }
         CompletableFuture<RunChoreResponse> answer = new CompletableFuture<>();
         ChoreServiceGrpc.newStub(agent.get())

@@ -100,7 +100,7 @@ final class RehearsalCodec {
             case FAILED_PRECONDITION -> new RehearsalFailure(Blame.CIRCUMSTANCES, text);
             case ABORTED -> new RehearsalFailure(Blame.INTERRUPTION, text);
             case UNIMPLEMENTED ->
-                new RehearsalFailure(Blame.INTERRUPTION, "its agent is too old for rehearsals; upgrade it");
+                new RehearsalFailure(Blame.INTERRUPTION, "its agent is too old for test failovers; upgrade it");
             default -> new RehearsalFailure(Blame.INTERRUPTION, "the agent of " + node + " does not answer: " + text);
         };
     }

@@ -97,7 +97,7 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
     }
 
     private static RequestError refusal(ErrorKind kind, String why, String... remedies) {
-        return RequestError.of(kind, "the hosts cannot be rehearsed", why, remedies);
+        return RequestError.of(kind, "the test failover cannot start", why, remedies);
     }
 
     private void lead(RehearseRequest request, BooleanSupplier isCancelled, Consumer<RehearsalReport> out) {
@@ -155,7 +155,7 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
                         severity,
                         EventKind.NODE,
                         request.getFirst(),
-                        "its rehearsal with " + request.getSecond() + " " + text)
+                        "its test failover with " + request.getSecond() + " " + text)
                 .by(request.getContext().getActor()));
     }
 
@@ -164,8 +164,8 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
             return new RemoteRehearsalHost(
                     name,
                     cluster.agent(new NodeId(name))
-                            .orElseThrow(() -> new RequestException(
-                                    refusal(ErrorKind.REFUSED, "the agent of " + name + " is away", "drover status"))));
+                            .orElseThrow(() -> new RequestException(refusal(
+                                    ErrorKind.REFUSED, "the agent of " + name + " is unreachable", "drover status"))));
         } catch (IllegalArgumentException e) {
             throw new RequestException(refusal(ErrorKind.USAGE, String.valueOf(e.getMessage()), "drover node list"));
         }
@@ -197,7 +197,7 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
                     .map(Versioned::value);
         } catch (CompletionException e) {
             throw new RequestException(RequestError.of(
-                    ErrorKind.NO_COORDINATOR, "the cluster's records cannot be read", "", "drover status"));
+                    ErrorKind.NO_COORDINATOR, "the cluster database cannot be read", "", "drover status"));
         }
     }
 

@@ -137,12 +137,12 @@ public final class ScratchServer extends ScratchServiceGrpc.ScratchServiceImplBa
             try {
                 out.onNext(call.apply(host.orElseThrow(() -> new RehearsalFailure(
                         RehearsalFailure.Blame.CIRCUMSTANCES,
-                        "it is no Hyper-V host, and only those have registrations to take over"))));
+                        "it is not a Hyper-V host, and test failovers apply only to Hyper-V"))));
                 out.onCompleted();
             } catch (RehearsalFailure e) {
                 out.onError(RehearsalCodec.toStatus(e).asException());
             } catch (RuntimeException e) {
-                LOG.warn("a request of a rehearsal has failed", e);
+                LOG.warn("a request of a test failover has failed", e);
                 out.onError(
                         Status.FAILED_PRECONDITION.withDescription(e.toString()).asException());
             }

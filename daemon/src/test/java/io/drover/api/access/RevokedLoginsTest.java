@@ -161,7 +161,7 @@ class RevokedLoginsTest {
         assertThat(restarted.logins.find(login)).isPresent();
 
         assertThat(one.revoke(CertificateLedger.serialOf(anna.certificate())))
-                .contains("anna is logged out of the page");
+                .contains("anna is logged out of the web UI");
         restarted.hears(one);
 
         assertThat(restarted.logins.find(login)).isEmpty();

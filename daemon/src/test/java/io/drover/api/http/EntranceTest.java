@@ -117,7 +117,7 @@ class EntranceTest {
                 .singleElement()
                 .extracting(Reason::text)
                 .asString()
-                .startsWith("bob logs in to the page as viewer");
+                .startsWith("bob logs in to the web UI as viewer");
     }
 
     @Test

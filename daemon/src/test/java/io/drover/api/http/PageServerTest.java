@@ -150,12 +150,12 @@ class PageServerTest {
 
     @Test
     void conditionThatDoesNotHoldIsUnavailableWithItsReason() throws Exception {
-        pages.alive = new Condition(false, "the event loop has not turned for 7 s (limit 5 s)");
+        pages.alive = new Condition(false, "the event loop has not responded for 7 s (limit 5 s)");
         pages.ready = new Condition(false, "not connected to ZooKeeper");
 
         assertThat(get("/healthz")).satisfies(answer -> {
             assertThat(answer.statusCode()).isEqualTo(503);
-            assertThat(answer.body()).isEqualTo("the event loop has not turned for 7 s (limit 5 s)\n");
+            assertThat(answer.body()).isEqualTo("the event loop has not responded for 7 s (limit 5 s)\n");
         });
         assertThat(get("/readyz").statusCode()).isEqualTo(503);
     }

@@ -26,7 +26,7 @@ class GuestCallTest {
                 "RESUME",
                 "TRY_DISKS",
                 "RECOVERY_RESUME",
-                "TAKE_OVER",
+                "COPY_DEFINITION",
                 "RETIRE",
                 "RETIRE_TO_START",
                 "LOCATE",

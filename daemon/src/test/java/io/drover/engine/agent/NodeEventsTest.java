@@ -83,7 +83,8 @@ class NodeEventsTest extends NodeCoreFixture {
 
         assertThat(events())
                 .satisfiesExactly(
-                        event -> assertThat(event).startsWith("INFO a copy is destroyed: it is left of a move"),
-                        event -> assertThat(event).startsWith("WARNING its interrupted move is settled"));
+                        event -> assertThat(event)
+                                .startsWith("INFO a copy is destroyed: it is left over from an incomplete migration"),
+                        event -> assertThat(event).startsWith("WARNING its interrupted move is resolved"));
     }
 }

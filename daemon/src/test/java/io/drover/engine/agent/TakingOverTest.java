@@ -118,7 +118,7 @@ class TakingOverTest {
         assertThat(world.core.hasLooked()).isFalse();
         world.settle();
         assertThat(world.core.hasLooked()).isTrue();
-        assertThat(world.core.notReceiving()).contains("it has not read yet what it owns");
+        assertThat(world.core.notReceiving()).contains("it has not yet read which VMs it owns");
 
         world.isStoreAway = false;
         world.become(LeaseState.HELD);

@@ -34,7 +34,7 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
 
         assertThat(record().failures())
                 .extracting(VmFailure::reason)
-                .containsExactly("was found not running: it was silent, and has been reset");
+                .containsExactly("was found not running: it was unresponsive, and has been reset");
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
     }
 

@@ -121,7 +121,10 @@ class AtomicMigrationTest {
         source.on(new MigrationEvent.CommitWon(commit.next()));
         assertThat(source.last).containsExactly(new MigrationAction.Finish(lost));
         assertThat(source.machine.state()).isEqualTo(SourceMigration.State.FINISHED);
-        assertThat(source.reasons).last().asString().startsWith("ERROR was lost on its way from a to b: neither");
+        assertThat(source.reasons)
+                .last()
+                .asString()
+                .startsWith("ERROR was lost during its migration from a to b: neither");
     }
 
     @Test

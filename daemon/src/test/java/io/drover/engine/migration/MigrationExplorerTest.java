@@ -92,7 +92,7 @@ class MigrationExplorerTest {
     void aClaimWithoutHandOverRunsTheGuestTwice(Mutant mutant) {
         Optional<String> twice = Optional.empty();
         for (long seed = 0; seed < 10 * MUTANT_SEEDS && twice.isEmpty(); seed++) {
-            twice = breaks(seed, false, mutant).filter(story -> story.startsWith("the guest executes on both"));
+            twice = breaks(seed, false, mutant).filter(story -> story.startsWith("the guest is running on both"));
         }
         assertThat(twice.orElse("")).contains("goes on by itself");
     }

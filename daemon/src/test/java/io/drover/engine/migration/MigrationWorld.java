@@ -205,7 +205,7 @@ final class MigrationWorld {
 
     private void check() {
         if (isExecuting(sourceGuest) && isExecuting(targetGuest)) {
-            throw new Broken("the guest executes on both");
+            throw new Broken("the guest is running on both");
         }
         if (hasTargetExecuted && hasSourceResumed) {
             throw new Broken("the guest goes on from an old copy");

@@ -297,7 +297,7 @@ class TargetMigrationTest {
     @Test
     void aTargetThatGivesUpSaysWhy() {
         assertThat(afterDiscarding(Target.receiving().after(30_000).on(new MigrationEvent.Timer())))
-                .contains("nothing heard from node a");
+                .contains("no message from node a");
         assertThat(afterDiscarding(Target.receiving().on(new MigrationEvent.LeaseLost())))
                 .contains(" lease");
         assertThat(afterDiscarding(

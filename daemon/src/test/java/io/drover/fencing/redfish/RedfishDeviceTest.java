@@ -153,7 +153,7 @@ class RedfishDeviceTest extends FencingDeviceContract {
 
         assertThat(reading.power()).isEqualTo(PowerState.UNKNOWN);
         assertThat(reading.words())
-                .startsWith("not the enrolled system: /redfish/v1/Systems/1: its UUID is '4C4C4544-0042-3510")
+                .startsWith("not the configured system: /redfish/v1/Systems/1: its UUID is '4C4C4544-0042-3510")
                 .endsWith("(expected: " + ENROLLED + ")");
         assertThatExceptionOfType(FencingException.class).isThrownBy(() -> device.requestOff(limit()));
         assertThat(service.systems.get("1").powered).isTrue();
@@ -190,12 +190,12 @@ class RedfishDeviceTest extends FencingDeviceContract {
         assertThat(clients.searching(new Identity(Optional.of(UUID.randomUUID()), Optional.empty()))
                         .read(limit())
                         .words())
-                .startsWith("0 of its 3 systems say that they are the enrolled one (expected: one that has UUID ");
+                .startsWith("0 of its 3 systems say that they are the configured one (expected: one that has UUID ");
         assertThat(clients.searching(new Identity(Optional.empty(), Optional.of("S1")))
                         .read(limit())
                         .words())
-                .startsWith("3 of its 3 systems say that they are the enrolled one"
-                        + " (expected: one that has SerialNumber S1); it has SerialNumber 'S1', UUID '4C4C");
+                .startsWith("3 of its 3 systems say that they are the configured one (expected: one that has"
+                        + " SerialNumber S1); it has SerialNumber 'S1', UUID '4C4C");
     }
 
     @Test
@@ -221,7 +221,8 @@ class RedfishDeviceTest extends FencingDeviceContract {
             PowerReading reading = fencing.powerOff(NODE);
 
             assertThat(reading.power()).isEqualTo(PowerState.ON);
-            assertThat(reading.words()).contains("level 1 took the order and is not off after 1000 ms");
+            assertThat(reading.words())
+                    .contains("level 1 accepted the power-off command, but the host is not off after 1000 ms");
         }
     }
 

@@ -113,7 +113,7 @@ class RedfishHealthTest {
 
     @Test
     void anotherServersHealthIsNotTaken() {
-        assertThatThrownBy(() -> findings("Systems/1", "S2")).hasMessageContaining("not the enrolled system");
+        assertThatThrownBy(() -> findings("Systems/1", "S2")).hasMessageContaining("not the configured system");
     }
 
     @Test

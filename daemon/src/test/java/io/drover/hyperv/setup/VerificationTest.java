@@ -237,7 +237,7 @@ class VerificationTest {
                 .singleElement()
                 .satisfies(each -> {
                     assertThat(each.state()).isEqualTo(State.WARNING);
-                    assertThat(each.text()).contains("an ISO").contains("of this VM alone");
+                    assertThat(each.text()).contains("an ISO").contains("this affects only that VM");
                 });
         assertThat(findings(
                         host -> host,

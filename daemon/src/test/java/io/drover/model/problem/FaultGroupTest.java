@@ -27,9 +27,11 @@ class FaultGroupTest {
                 unseen("web2"),
                 FaultCatalog.vmUnsafe(new VmId("b"), "no room")));
 
-        assertThat(groups).map(FaultTitles::of).containsExactly("hv2 is out of contact", "2 VMs could not fail over");
+        assertThat(groups)
+                .map(FaultTitles::of)
+                .containsExactly("hv2 is unresponsive", "2 VMs would not be able to fail over");
         assertThat(FaultTitles.effects(groups.get(0)))
-                .containsExactly("One more failure would stop the cluster", "2 VMs are out of sight");
+                .containsExactly("One more failure would stop the cluster", "2 VMs are unmonitored");
         assertThat(groups).map(FaultGroup::vms).containsExactly(List.of("web1", "web2"), List.of("a", "b"));
     }
 

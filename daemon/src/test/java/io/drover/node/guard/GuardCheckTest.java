@@ -34,7 +34,7 @@ class GuardCheckTest {
 
     @Test
     void missingGuardIsTroubleFromTheBeginningAndHasItsTimeToCome() {
-        assertThat(check.trouble()).contains("has no guard to pause its VMs if its agent hangs");
+        assertThat(check.trouble()).contains("has no watchdog process to pause its VMs if its agent hangs");
         pass(GuardCheck.SILENCE_LIMIT);
         assertThat(check.reasonToReplace()).isEmpty();
 
@@ -52,7 +52,7 @@ class GuardCheckTest {
         assertThat(check.reasonToReplace()).as("it may wake up").isEmpty();
         pass(GuardCheck.SILENCE_LIMIT);
 
-        assertThat(check.reasonToReplace()).contains("it has not looked at the deadlines for 30 s");
+        assertThat(check.reasonToReplace()).contains("it has not checked the lease for 30 s");
         pass(Duration.ofSeconds(1));
         assertThat(check.reasonToReplace()).as("the next one has its time too").isEmpty();
         assertThat(check.trouble()).isPresent();
@@ -76,7 +76,7 @@ class GuardCheckTest {
     void guardOfAnotherVersionIsReplacedAtOnce() {
         looks("0.1", Duration.ofSeconds(1));
 
-        assertThat(check.trouble()).contains("has a guard of another version than its agent");
+        assertThat(check.trouble()).contains("has a watchdog process whose version differs from the agent's");
         assertThat(check.reasonToReplace()).contains("its version differs from that of the agent");
         looks(MINE, Duration.ofSeconds(1));
         assertThat(check.trouble()).isEmpty();
@@ -88,7 +88,7 @@ class GuardCheckTest {
         looks(MINE, Duration.ofSeconds(1));
 
         assertThat(new GuardCheck(page, MINE, () -> now).trouble())
-                .contains("has no guard to pause its VMs if its agent hangs");
+                .contains("has no watchdog process to pause its VMs if its agent hangs");
     }
 
     @Test

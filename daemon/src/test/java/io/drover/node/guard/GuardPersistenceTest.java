@@ -81,7 +81,7 @@ class GuardPersistenceTest {
 
         loop.pass(Duration.ofMillis(1500));
 
-        assertThat(log.says("vm vm is held")).isTrue();
+        assertThat(log.says("vm vm is paused, because")).isTrue();
     }
 
     @Test
@@ -94,7 +94,9 @@ class GuardPersistenceTest {
 
         answer.complete(true);
 
-        assertThat(log.says("vm vm is held")).as("not only at the next look").isTrue();
+        assertThat(log.says("vm vm is paused, because"))
+                .as("not only at the next look")
+                .isTrue();
     }
 
     @Test
@@ -120,7 +122,7 @@ class GuardPersistenceTest {
 
         loop.pass(Duration.ofMillis(1025));
 
-        assertThat(log.says("vm vm is held")).isTrue();
+        assertThat(log.says("vm vm is paused, because")).isTrue();
     }
 
     /** It stood still when the lease ended before, and nobody can ask it now. */

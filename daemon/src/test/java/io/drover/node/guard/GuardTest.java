@@ -333,10 +333,8 @@ class GuardTest extends GuardFixture {
         assertThat(log.texts().stream().distinct())
                 .containsExactly(
                         "the lease is about to end: running guests are paused",
-                        "vm one is held paused, because the node's lease is expiring and the agent has not paused"
-                                + " it",
-                        "vm two is held paused, because the node's lease is expiring and the agent has not paused"
-                                + " it",
+                        "vm one is paused, because the node's lease is expiring and the agent has not paused it",
+                        "vm two is paused, because the node's lease is expiring and the agent has not paused it",
                         "the lease has ended: guests that still run are turned off",
                         "vm two is turned off: its lease has ended and it could not be paused",
                         "the lease has ended long ago: paused guests are saved",

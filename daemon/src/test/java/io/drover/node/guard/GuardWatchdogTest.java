@@ -57,7 +57,8 @@ class GuardWatchdogTest {
         assertThat(dog.lastFed).as("nothing executes").isEqualTo(at(13));
         guard.release();
         assertThat(dog.isReleased).as("guests are left").isFalse();
-        assertThat(log.says("the guard stops while guests are running")).isTrue();
+        assertThat(log.says("the watchdog process stops while guests are running"))
+                .isTrue();
         guests.states.clear();
         until(14);
         assertThat(dog.lastFed).as("nobody is there").isEqualTo(at(14));

@@ -103,7 +103,7 @@ class PromisesTest {
         assertThat(source.told.get(1))
                 .isInstanceOfSatisfying(
                         MigrationAction.SendTargetFailed.class,
-                        told -> assertThat(told.text()).isEqualTo("nothing heard from node a for 30 s"));
+                        told -> assertThat(told.text()).isEqualTo("no message from node a for 30 s"));
     }
 
     @Test
@@ -114,7 +114,7 @@ class PromisesTest {
 
         loop.pass(Duration.ofSeconds(30));
 
-        assertThat(note()).contains("nothing heard from node a for 30 s");
+        assertThat(note()).contains("no message from node a for 30 s");
         assertThat(place.told).containsExactly("began vm1", "ended vm1");
         assertThat(source.hasEnded).isTrue();
         assertThat(moves.isIdle()).isTrue();

@@ -199,6 +199,7 @@ class StorageMovesTest {
         assertThat(last).map(MigrationResult::outcome).contains(Outcome.FAILED);
         assertThat(last).map(MigrationResult::reason).contains("the folder is not there");
         assertThat(last).map(MigrationResult::remedy).contains("make it");
-        assertThat(log.says("its files stay: the folder is not there")).isTrue();
+        assertThat(log.says("its files were not moved: the folder is not there"))
+                .isTrue();
     }
 }

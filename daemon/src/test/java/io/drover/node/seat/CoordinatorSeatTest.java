@@ -392,7 +392,7 @@ class CoordinatorSeatTest {
         loop.pass(Duration.ofSeconds(2));
 
         assertThat(answer).isCompletedExceptionally();
-        assertThatThrownBy(answer::join).hasMessageContaining("has not said yet that its lease holds it");
+        assertThatThrownBy(answer::join).hasMessageContaining("has not yet confirmed that its lease covers the VM");
         assertThat(records.find(RecordKey.of(OWN))).isEmpty();
     }
 

@@ -68,7 +68,7 @@ final class DataAccount {
         return all;
     }
 
-    /** The owner's definition counts. Without it, as in the middle of a takeover, any copy may be the one to use. */
+    /** The owner's definition counts. Without it, as in the middle of a failover, any copy may be the one to use. */
     private List<Path> definitions() {
         Path own = host.file(owner.configuration());
         return isOwn(own) && host.storage().exists(own)

@@ -201,7 +201,7 @@ public enum Misbehaviour {
                 .toList();
     }
 
-    /** Returns whether this form alone can make a takeover by copy, or the removal after it, fail or lose data. */
+    /** Returns whether this form alone can make a failover by copy, or the removal after it, fail or lose data. */
     public boolean isHostile() {
         return nature == Nature.HOSTILE_FORM;
     }

@@ -99,7 +99,7 @@ public final class Failover {
             give(round, vm, source, Set.of(source, target), source + " and " + target + " are gone");
         } else if (gone.contains(source) && note.isPresent()) {
             round.keepMemory(vm.id(), target);
-            give(round, vm, source, Set.of(source), source + " is gone and " + target + " holds nothing of it");
+            give(round, vm, source, Set.of(source), source + " is gone and " + target + " has no copy of it");
         } else if (gone.contains(target) && note.isEmpty()) {
             String text = "node " + target + " is gone";
             round.put(

@@ -58,7 +58,7 @@ public final class Fencing {
                                             Severity.WARNING,
                                             EventKind.FENCING,
                                             node.id(),
-                                            "is suspected and being fenced: " + suspicion.why())
+                                            "is unresponsive and is being fenced: " + suspicion.why())
                                     .silentFor(Suspicion.unheardFor(
                                             view.node(node.id()).orElseThrow(), view))));
         }

@@ -74,7 +74,7 @@ final class LostMajority {
                 .findFirst()
                 .map(first -> new Voters.Change(
                         voters.forcedTo(first.id()),
-                        "start again with " + first.id() + ", because too many of these are down: "
+                        "are reset to " + first.id() + ", because too many of these are down: "
                                 + Voters.names(voters.members())));
     }
 

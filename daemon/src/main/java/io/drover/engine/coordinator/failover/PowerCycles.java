@@ -78,7 +78,7 @@ public final class PowerCycles {
                             EventKind.NODE,
                             node.id(),
                             "could not be powered on again within " + GIVE_UP.toMinutes()
-                                    + " minutes; power it on yourself"));
+                                    + " minutes; power it on manually"));
         } else if (!cycle.isOff() && isFencedAndOff(node, view)) {
             store(round, node, view.now(), Stage.OFF);
         }

@@ -37,7 +37,7 @@ public final class Quarantine {
                                 Severity.INFO,
                                 EventKind.NODE_QUARANTINE_ENDED,
                                 node.id(),
-                                "is out of quarantine: its time is over"));
+                                "is out of quarantine: the quarantine period has ended"));
             } else if (isDue(node, view) && hasRoom(round)) {
                 impose(round, record);
             }
@@ -83,7 +83,7 @@ public final class Quarantine {
                         Severity.WARNING,
                         EventKind.NODE_QUARANTINED,
                         record.id(),
-                        "is quarantined for " + policy.quarantineDuration().toMinutes() + " minutes: it was lost "
+                        "is quarantined for " + policy.quarantineDuration().toMinutes() + " minutes: it failed "
                                 + recent(record, view) + " times within "
                                 + policy.quarantineWindow().toMinutes()
                                 + " minutes (limit: " + policy.quarantineAfter()

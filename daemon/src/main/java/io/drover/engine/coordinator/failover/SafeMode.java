@@ -36,12 +36,17 @@ public final class SafeMode {
         }
         NodeReport report = newer.get();
         String why = "safe mode: the records are older than what " + report.node()
-                + " remembers, so they were lost or restored from an old backup. VMs without a record run on: put back what is"
-                + " missing (drover restore, or drover vm add), then arm the cluster";
+                + " remembers, so the cluster database was lost or restored from an old backup. VMs that"
+                + " are missing from it keep running. Add them again (drover restore, or drover vm add),"
+                + " then resume automatic failover with 'drover arm'";
         ClusterSettings next = view.vms().isEmpty() ? withDefaults(settings) : settings;
         round.put(
                 next.withFailover(next.failover().inSafeMode(why)),
-                Reason.of(Severity.ERROR, EventKind.SAFE_MODE, Reason.CLUSTER, "is disarmed: " + why));
+                Reason.of(
+                        Severity.ERROR,
+                        EventKind.SAFE_MODE,
+                        Reason.CLUSTER,
+                        "has automatic failover suspended: " + why));
         return true;
     }
 

@@ -73,22 +73,22 @@ public final class GuestResets {
     public static Optional<String> hindrance(ClusterView view, VmRecord vm) {
         NodeView owner = view.node(vm.phase().node().orElseThrow()).orElseThrow();
         if (vm.spec().isWatched()) {
-            return Optional.of("it is only watched");
+            return Optional.of("it is only monitored");
         } else if (vm.isBlockedByCopy()) {
             return Optional.of(Obstacles.conflictingCopy(vm).why());
         } else if (vm.spec().resetAfter().isZero()) {
             return Optional.of("its resetAfter is 0");
         } else if (!view.settings().failover().isArmed(view.now())) {
-            return Optional.of("the cluster is disarmed");
+            return Optional.of("automatic failover is suspended");
         } else if (FailureHistory.areTooMany(
                 vm.withFailure(new VmFailure(view.now(), owner.id(), "", vm.generation())), view)) {
-            return Optional.of("it has used up its restarts");
+            return Optional.of("it has reached its restart limit");
         } else if (owner.guest(vm.id())
                 .filter(guest -> guest.vitals() == Vitals.DOUBTFUL)
                 .isPresent()) {
-            return Optional.of("its host does not tell whether it still uses its disks");
+            return Optional.of("its host does not report whether the guest has disk activity");
         } else if (hasCompany(view, vm) && mayCommonCauseLast(view, owner, vm)) {
-            return Optional.of("other guests have stopped at the same time");
+            return Optional.of("other guests have stopped responding at the same time");
         }
         return storageHindrance(owner.abilities(), vm.spec())
                 .or(() -> owner.guest(vm.id())
@@ -105,7 +105,7 @@ public final class GuestResets {
                 .filter(disk ->
                         host.disks().containsKey(disk) && !host.access(disk).isReached());
         return host.lostStorage(vm)
-                .map(lost -> "its host does not reach " + lost)
+                .map(lost -> "its host cannot reach " + lost)
                 .or(() -> Stream.concat(shares, disks)
                         .findFirst()
                         .map(place -> "its host is not known to reach " + place));

@@ -164,13 +164,13 @@ public final class Adoption {
         }
         List<String> notes = new ArrayList<>();
         if (asked.hasMemory() && asked.settings().memory() != spec.memory()) {
-            notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as its host says");
+            notes.add("its memory is " + ByteCount.text(spec.memory()) + ", as reported by its host");
         }
         if (copy.bestCare().equals(Optional.of(ProtectionLevel.MOVED)) && !asked.hasCare()) {
             spec = featureLevel >= FeatureLevel.CARE
                     ? spec.withCare(ProtectionLevel.MOVED).withCareProvisional(true)
                     : spec;
-            notes.add("it cannot be protected: " + copy.obstacle());
+            notes.add("it cannot fail over: " + copy.obstacle());
         }
         String name = nameInCluster(asked, copy);
         if (!name.equals(copy.vm().shownName())) {
@@ -214,13 +214,13 @@ public final class Adoption {
                             ErrorKind.REFUSED,
                             copy.obstacle() + ", and a VM can have only one manager",
                             "to show it in the status: add --care watched",
-                            "to take it out of that cluster while it runs: add --take-over");
+                            "to adopt the role while the VM runs: add --take-over");
         }
         if (featureLevel < FeatureLevel.CARE) {
             return refused(
                     vm.name(),
                     ErrorKind.REFUSED,
-                    "the cluster still admits versions of Drover that know no roles",
+                    "the cluster functional level is too low for adopting roles",
                     "drover upgrade commit");
         }
         if (vm.role().isEmpty()) {

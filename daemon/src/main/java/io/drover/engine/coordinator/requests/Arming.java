@@ -35,7 +35,7 @@ public final class Arming {
                                     Severity.INFO,
                                     EventKind.ARMED,
                                     Reason.CLUSTER,
-                                    "is armed again: the disarm period has ended")
+                                    "has automatic failover resumed: the suspension has expired")
                             .by(Operation.SELF));
         }
     }
@@ -45,8 +45,8 @@ public final class Arming {
         if (length.filter(wait -> wait.isNegative() || wait.isZero()).isPresent()) {
             return new Verdict.Refused(RequestError.of(
                     ErrorKind.USAGE,
-                    "the cluster is not disarmed",
-                    "for: it is no time at all (expected: more than 0s)"));
+                    "automatic failover is not suspended",
+                    "for: the duration is too short (expected: more than 0s)"));
         }
         FailoverPolicy policy = view.settings().failover();
         if (policy.mode() == FailoverPolicy.Mode.SAFE_MODE) {
@@ -56,7 +56,8 @@ public final class Arming {
                     request.context(),
                     policy,
                     Severity.WARNING,
-                    "stays in safe mode, and so disarmed, until it is restored or armed"
+                    "stays in safe mode, with automatic failover suspended, until you run 'drover restore'"
+                            + " or 'drover arm'"
                             + Verdicts.because(request.context()));
         }
         Optional<Instant> until = length.map(view.now()::plus);
@@ -67,7 +68,7 @@ public final class Arming {
                 request.context(),
                 next,
                 Severity.WARNING,
-                "is disarmed" + until.map(Arming::until).orElse("")
+                "has automatic failover suspended" + until.map(Arming::until).orElse("")
                         + ": automatic fencing, starts and moves are off"
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
@@ -79,10 +80,13 @@ public final class Arming {
     static Verdict arm(ClusterView view, Request.Arm request) {
         if (view.settings().failover().armed()) {
             return Verdicts.refused(
-                    RefusalCode.ALREADY_ARMED, "nothing is changed", "the cluster is armed already", "drover status");
+                    RefusalCode.ALREADY_ARMED,
+                    "nothing is changed",
+                    "automatic failover is already enabled",
+                    "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
-        return changed(view, request.context(), next, Severity.INFO, "is armed again");
+        return changed(view, request.context(), next, Severity.INFO, "has automatic failover resumed");
     }
 
     private static Verdict changed(

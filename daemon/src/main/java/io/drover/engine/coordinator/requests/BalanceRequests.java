@@ -22,7 +22,9 @@ final class BalanceRequests {
         }
         if (NodeStates.isSettling(view)) {
             return Verdicts.refused(
-                    what, "the new coordinator has not heard from all nodes", "try again in a few seconds");
+                    what,
+                    "the new coordinator is still waiting for reports from some nodes",
+                    "try again in a few seconds");
         }
         Round round = new Round(view);
         Optional<Operation> busy = round.running().stream()
@@ -32,7 +34,7 @@ final class BalanceRequests {
             return Verdicts.refused(
                     what,
                     "operation " + busy.get().id() + " moves VMs, so memory use is about to change",
-                    "wait for its end: drover op watch " + busy.get().id());
+                    "wait for it to finish: drover op watch " + busy.get().id());
         }
         Plan plan = BalancePlanner.plan(round);
         Request.Context context = request.context();

@@ -89,14 +89,14 @@ public final class Discoveries {
 
     private static Optional<String> whyNotNew(HostedVm vm, VmId id) {
         if (ScratchNames.isVm(vm.shownName())) {
-            return Optional.of("it is the scratch VM of a rehearsal");
+            return Optional.of("it is the test VM of a test failover");
         }
         if (vm.nameOnHost().isEmpty() && !id.value().equals(vm.name())) {
             return Optional.of("it needs another name in the cluster, and its agent is too old for that");
         }
         return vm.hypervisorId().isEmpty() || vm.traits().isKnown()
                 ? Optional.empty()
-                : Optional.of("its host cannot read its definition");
+                : Optional.of("its host cannot read its configuration");
     }
 
     private static Optional<String> whyNotTheVm(ClusterView view, FoundVm found, VmSpec known) {

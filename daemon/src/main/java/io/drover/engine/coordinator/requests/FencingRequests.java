@@ -36,7 +36,7 @@ final class FencingRequests {
         if (refusal.isPresent()) {
             return refusal.get();
         }
-        String who = "asked for by " + request.context().actor() + Verdicts.because(request.context());
+        String who = "requested by " + request.context().actor() + Verdicts.because(request.context());
         return Verdicts.put(
                 view,
                 request.context(),
@@ -64,7 +64,7 @@ final class FencingRequests {
         } else if (view.findings().self().equals(Optional.of(id))) {
             return Optional.of(Verdicts.refused(
                     what,
-                    "it is the coordinator's own node, which would fence itself in the middle of the work",
+                    "it is the coordinator, which cannot fence itself",
                     "stop the agent on " + id + ", and ask again once another node coordinates"));
         } else if (node.record().witness()) {
             return Optional.of(
@@ -74,7 +74,7 @@ final class FencingRequests {
         return lives && !view.findings().fenceable().contains(id)
                 ? Optional.of(Verdicts.refused(
                         what,
-                        "it reports, and has no fencing device: nothing would make it stop, it would only rejoin",
+                        "it is reachable and has no fencing device, so it would rejoin at once",
                         "drover node drain " + id,
                         "switch the host off, then ask again"))
                 : Optional.empty();
@@ -128,7 +128,7 @@ final class FencingRequests {
             // Refused even with force: an incarnation that has just joined may be starting VMs now.
             String sign = SignsOfLife.last(node, view).isPresent()
                     ? "it is alive: it reported or renewed its lease "
-                    : "it rejoined, or this coordinator took over, ";
+                    : "it rejoined, or this coordinator was elected, ";
             return Optional.of(Verdicts.refused(
                     what,
                     sign + Suspicion.seconds(age) + " ago",
@@ -146,7 +146,7 @@ final class FencingRequests {
     private static Optional<String> doubt(ClusterView view, NodeView node) {
         Duration lease = view.settings().lease().duration();
         if (SignsOfLife.silence(node, view).compareTo(lease) < 0) {
-            return Optional.of("the coordinator hears too few voters to check whether the node renews its lease: "
+            return Optional.of("the coordinator can reach too few voters to check whether the node renews its lease: "
                     + SignsOfLife.heardVoters(view).size() + " of "
                     + view.voters().members().size() + ", " + view.voters().majority() + " needed for one lease");
         }
@@ -164,7 +164,7 @@ final class FencingRequests {
         if (!NodeStates.isQuarantined(record, view.now())) {
             return Verdicts.refused(
                     "node '" + record.id() + "' is not taken out of quarantine",
-                    "it is not quarantined; it was lost " + record.departures().size() + " times recently",
+                    "it is not quarantined; it failed " + record.departures().size() + " times recently",
                     "drover node show " + record.id());
         }
         return Verdicts.put(

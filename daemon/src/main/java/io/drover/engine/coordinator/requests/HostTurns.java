@@ -101,7 +101,7 @@ public final class HostTurns {
         return hostToReboot(view, next).flatMap(updated -> {
             NodeRecord node = updated.host().record();
             if (view.clusterStop().isPresent() || !view.settings().failover().isArmed(view.now())) {
-                return Optional.of("the cluster is stopped or disarmed");
+                return Optional.of("the cluster is stopped, or automatic failover is suspended");
             } else if (node.mode() != NodeMode.PAUSED) {
                 return Optional.of(node.id() + " is in service");
             }

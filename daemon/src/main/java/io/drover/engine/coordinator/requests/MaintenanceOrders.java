@@ -32,7 +32,7 @@ import java.util.stream.Stream;
 
 /** Decides whether the cluster takes on a maintenance run. Pure. */
 public final class MaintenanceOrders {
-    private static final String NOT_BEGUN = "no maintenance run was begun";
+    private static final String NOT_BEGUN = "no rolling update was started";
 
     /** A client that sends the current time needs this allowance for its clock and for retries. */
     private static final Duration START_TOLERANCE = Duration.ofSeconds(30);
@@ -130,8 +130,9 @@ public final class MaintenanceOrders {
             return Optional.of(Verdicts.refused(
                     NOT_BEGUN,
                     last.plannedStart()
-                            .map(at -> "another run is planned for " + at.truncatedTo(ChronoUnit.SECONDS))
-                            .orElse("the last one has not ended: " + last.run().counts()),
+                            .map(at -> "another rolling update is planned for " + at.truncatedTo(ChronoUnit.SECONDS))
+                            .orElse("the previous rolling update has not ended: "
+                                    + last.run().counts()),
                     "drover maintenance status",
                     "to end it: drover maintenance cancel"));
         }
@@ -139,8 +140,8 @@ public final class MaintenanceOrders {
                 .findFirst()
                 .map(node -> Verdicts.refused(
                         NOT_BEGUN,
-                        node + " has failed in the last one, and is still out of service",
-                        "mend it, then: drover node resume " + node));
+                        node + " failed in the previous rolling update, and is still out of service",
+                        "fix the host, then: drover node resume " + node));
     }
 
     private static Optional<Verdict> unlessFuture(ClusterView view, Request.StartMaintenance request) {
@@ -172,7 +173,7 @@ public final class MaintenanceOrders {
                 .findFirst()
                 .map(node -> view.node(node).isEmpty()
                         ? Verdicts.unknownNode(view, node)
-                        : Verdicts.refused(NOT_BEGUN, node + " is no host that is in service", "drover node list"));
+                        : Verdicts.refused(NOT_BEGUN, node + " is not a host that is in service", "drover node list"));
     }
 
     private static Optional<Verdict> unlessAble(ClusterView view, String what, List<NodeId> hosts) {
@@ -180,10 +181,10 @@ public final class MaintenanceOrders {
             return Optional.of(Verdicts.refused(
                     RefusalCode.FEATURE_LEVEL,
                     what,
-                    "older versions of Drover could not lead it, and the cluster still admits them",
+                    "the cluster functional level is too low for the cluster to orchestrate a rolling update",
                     "once all nodes run this version: drover upgrade commit"));
         } else if (!view.settings().failover().isArmed(view.now())) {
-            return Optional.of(Verdicts.refused(what, "the cluster is disarmed", "drover arm"));
+            return Optional.of(Verdicts.refused(what, "automatic failover is suspended", "drover arm"));
         }
         List<NodeId> unable = hosts.stream()
                 .filter(node ->
@@ -195,7 +196,7 @@ public final class MaintenanceOrders {
                         what,
                         "no update command is configured on " + Summaries.names(unable),
                         "on Windows: Install-Drover.ps1 -WindowsUpdate; on Linux: drover-update --enable",
-                        "or bring your own: drover maintenance run --command C"));
+                        "or supply your own command: drover maintenance run --command C"));
     }
 
     static Verdict resume(ClusterView view, Request.ResumeMaintenance request) {
@@ -204,12 +205,14 @@ public final class MaintenanceOrders {
         Maintenance run = last.run();
         Optional<MaintenanceOrder> open = view.settings().openOrder();
         if (run.pending().isEmpty()) {
-            return Verdicts.refused(what, "no maintenance run is under way", "drover maintenance status");
+            return Verdicts.refused(what, "no rolling update is in progress", "drover maintenance status");
         } else if (open.isPresent()) {
-            return run.isPaused() ? taken(view, request.context(), run, open.get(), "goes on") : unchanged(view);
+            return run.isPaused() ? taken(view, request.context(), run, open.get(), "continues") : unchanged(view);
         } else if (!run.runner().isEmpty() && !last.isRunnerSilent() && !request.force()) {
             return Verdicts.refused(
-                    what, "the run belongs to " + run.runner(), "if that process has ended, add --force");
+                    what,
+                    "the rolling update is orchestrated by " + run.runner(),
+                    "if that process has ended, add --force");
         }
         MaintenancePolicy usual = view.settings().maintenance();
         Optional<MaintenanceOrder> former = last.lead().order();
@@ -226,7 +229,7 @@ public final class MaintenanceOrders {
                 former.map(MaintenanceOrder::limit).orElse(usual.limit()));
         return unlessAble(view, what, run.pending())
                 .orElseGet(() ->
-                        taken(view, request.context(), run, order, "goes on with " + Summaries.all(run.pending())));
+                        taken(view, request.context(), run, order, "continues with " + Summaries.all(run.pending())));
     }
 
     private static Verdict unchanged(ClusterView view) {
@@ -238,7 +241,7 @@ public final class MaintenanceOrders {
         String text = does
                 + (order.at().isAfter(view.now()) ? ", from " + order.at().truncatedTo(ChronoUnit.SECONDS) : "")
                 + order.until()
-                        .map(until -> ", and begins no host after " + until.truncatedTo(ChronoUnit.SECONDS))
+                        .map(until -> ", and starts no host's update after " + until.truncatedTo(ChronoUnit.SECONDS))
                         .orElse("");
         Round round = new Round(view);
         ClusterSettings next = view.settings()

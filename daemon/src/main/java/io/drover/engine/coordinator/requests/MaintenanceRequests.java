@@ -26,7 +26,7 @@ final class MaintenanceRequests {
     private MaintenanceRequests() {}
 
     static Verdict set(ClusterView view, Request.SetMaintenance request) {
-        String what = "the maintenance run is not changed";
+        String what = "the rolling update is not changed";
         Optional<Maintenance> stored = view.settings().maintenanceRun();
         Maintenance next = request.next().withChangedAt(stored.flatMap(Maintenance::changedAt));
         boolean isRepeated = stored.equals(Optional.of(next));
@@ -103,7 +103,8 @@ final class MaintenanceRequests {
             ClusterView view, Request.Context context, String runner, MaintenanceLead lead, Reason... reasons) {
         Maintenance run = view.settings().maintenanceRun().orElse(Maintenance.NONE);
         if (runner.isEmpty() || !run.runner().equals(runner)) {
-            return Verdicts.refused("nothing is noted", "the maintenance run has another leader, or none");
+            return Verdicts.refused(
+                    "the progress is not recorded", "the rolling update has another orchestrator, or none");
         } else if (context.dryRun()) {
             return new Verdict.Planned(Plan.EMPTY);
         }

@@ -71,7 +71,7 @@ final class MembershipRequests {
                     what,
                     "it is not down",
                     "drain it, shut its host or its agent down, and ask again",
-                    "drover node confirm-dead " + id + " --reason TEXT, if it is off for good"));
+                    "drover node confirm-dead " + id + " --reason TEXT, if it is permanently off"));
         }
         List<VmId> owned = view.vms().on(id).stream().map(VmRecord::id).toList();
         if (!owned.isEmpty()) {
@@ -87,7 +87,7 @@ final class MembershipRequests {
                 .map(Operation::id)
                 .findFirst()
                 .map(operation -> Verdicts.refused(
-                        what, "operation " + operation + " is about it", "drover op cancel " + operation));
+                        what, "operation " + operation + " is working on it", "drover op cancel " + operation));
     }
 
     private static String[] howToRelease(ClusterView view, NodeRecord node) {
@@ -97,7 +97,7 @@ final class MembershipRequests {
                     + " --reason TEXT");
         }
         if (!view.settings().failover().isArmed(view.now())) {
-            steps.add("a disarmed cluster releases no VMs, so arm it: drover arm");
+            steps.add("no VMs are released while automatic failover is suspended; resume it: drover arm");
         }
         steps.add("repeat this once the VMs are released, which takes a few seconds");
         return steps.toArray(String[]::new);
@@ -124,7 +124,9 @@ final class MembershipRequests {
         NodeRecord record = found.get().record();
         String what = "node '" + record.id() + "' does not become a voter";
         if (record.voter()) {
-            String why = view.voters().members().contains(record.id()) ? "it is one" : "it is about to become one";
+            String why = view.voters().members().contains(record.id())
+                    ? "it is already a voter"
+                    : "it is about to become a voter";
             return Verdicts.refused(what, why, "drover quorum show");
         }
         if (VoterChoice.wanted(view) >= VoterChoice.MOST) {
@@ -135,7 +137,7 @@ final class MembershipRequests {
         }
         if (!VoterChoice.isAlive(record.id(), view)) {
             return Verdicts.refused(
-                    what, "it does not report: it would count, and not answer", "drover node show " + record.id());
+                    what, "it is unresponsive, so its vote would weaken the quorum", "drover node show " + record.id());
         }
         return Verdicts.put(
                 view,
@@ -172,7 +174,7 @@ final class MembershipRequests {
             return Verdicts.refused(
                     what,
                     isLast ? "it is the only configured voter" : loss.get(),
-                    "drover quorum add-voter NODE, for a node that is up, first");
+                    "first add a node that is up: drover quorum add-voter NODE");
         }
         return Verdicts.put(
                 view,

@@ -146,8 +146,8 @@ final class MigrateRequests {
         }
         Phase.Placed placed = (Phase.Placed) vm.phase();
         if (!request.storage().isEmpty() && request.kind() != MoveKind.LIVE) {
-            return Optional.of(
-                    Verdicts.refused(what(vm), "files move only while it runs", "omit --type, or say --type live"));
+            return Optional.of(Verdicts.refused(
+                    what(vm), "storage migration requires a running VM", "omit --type, or use --type live"));
         }
         boolean isOnQemu = Optional.ofNullable(view.nodes().get(placed.owner()))
                 .flatMap(NodeView::report)
@@ -157,7 +157,8 @@ final class MigrateRequests {
             return Optional.of(Verdicts.refused(
                     RefusalCode.FEATURE_LEVEL,
                     what(vm),
-                    "older versions of Drover could start it from the wrong copy of a disk, and the cluster still admits them",
+                    "older versions of Drover could start it from the wrong copy of a disk, and the cluster"
+                            + " functional level still allows those versions",
                     "once all nodes run this version: drover upgrade commit"));
         }
         return request.target().equals(Optional.of(placed.owner()))
@@ -226,7 +227,7 @@ final class MigrateRequests {
         return immovable(view, request, member)
                 .map(why -> Verdicts.refused(
                         "VM '" + request.vm() + "' is not migrated",
-                        member.id() + " must be where it is, and cannot move: " + why,
+                        member.id() + " must stay on the same host as this VM, and cannot move: " + why,
                         remedy(view, request, member),
                         "change the rules of the cluster"));
     }

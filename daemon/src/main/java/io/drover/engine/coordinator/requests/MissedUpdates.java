@@ -87,11 +87,11 @@ public final class MissedUpdates {
 
     private static String cause(ClusterView view, MaintenanceWindow.Span span, boolean wasUsed) {
         if (wasUsed && new MaintenanceState(view).plannedStart().isEmpty()) {
-            return "the run did not get to every host";
+            return "the rolling update did not reach every host";
         }
         return view.since().isAfter(span.until())
-                ? "the cluster had no coordinator when it closed"
-                : MaintenanceOrders.refusal(view).orElse("no run was started");
+                ? "the cluster had no coordinator when the window closed"
+                : MaintenanceOrders.refusal(view).orElse("no rolling update was started");
     }
 
     /**
@@ -100,7 +100,9 @@ public final class MissedUpdates {
      */
     static ClusterView withOthersSkipped(ClusterView view, Request.StartMaintenance request, List<NodeId> included) {
         boolean isForAll = request.nodes().isEmpty();
-        String why = isForAll ? "it was out of service when the run was requested" : "a run stopped before its turn";
+        String why = isForAll
+                ? "it was out of service when the rolling update was requested"
+                : "a rolling update stopped before reaching it";
         UpdateHistory history = view.settings().updateHistory();
         for (NodeId host :
                 isForAll ? hosts(view) : new MaintenanceState(view).run().pending()) {

@@ -31,7 +31,7 @@ final class NewMachines {
                     .filter(machine -> !machine.equals(MachineSpec.DEFAULT))
                     .map(machine -> Verdicts.refused(
                             what,
-                            "no node reports QEMU, and other hypervisors keep a VM's machine themselves",
+                            "no node runs QEMU, and these hardware options apply only to QEMU",
                             "leave out --machine, --processor, --firmware, --disk-bus and --mac"));
         }
         if (!needsMachine(vm)) {
@@ -41,7 +41,8 @@ final class NewMachines {
             return Optional.of(Verdicts.refused(
                     RefusalCode.FEATURE_LEVEL,
                     what,
-                    "older versions of Drover would start it as another machine, and the cluster still admits them",
+                    "older versions of Drover would start it with different virtual hardware, and the"
+                            + " cluster functional level still allows those versions",
                     "once all nodes run this version: drover upgrade commit"));
         }
         return mistake(view, vm)

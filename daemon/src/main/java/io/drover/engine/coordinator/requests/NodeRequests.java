@@ -109,7 +109,7 @@ final class NodeRequests {
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
             return Optional.of(Verdicts.refused(
                     what,
-                    state == NodeState.DOWN ? "it is down" : "it is out of contact, so its VMs cannot be moved live",
+                    state == NodeState.DOWN ? "it is down" : "it is unresponsive, so its VMs cannot be live migrated",
                     Remedies.toOpen(node, view).orElseThrow(),
                     "drover node show " + request.node()));
         }
@@ -117,7 +117,7 @@ final class NodeRequests {
         if (running.isPresent()) {
             return Optional.of(Verdicts.refused(
                     what,
-                    "operation " + running.get().id() + " drains it already",
+                    "operation " + running.get().id() + " is already draining it",
                     "drover op watch " + running.get().id()));
         }
         boolean alone = view.nodes().values().stream()
@@ -126,7 +126,7 @@ final class NodeRequests {
         if (alone && !isAnotherJoining(view, request.node())) {
             return Optional.of(Verdicts.refused(
                     what,
-                    "it is the last node that is up: nothing could take its VMs",
+                    "it is the last node that is up: no other host could take its VMs",
                     view.nodes().values().stream()
                             .filter(other -> !other.id().equals(node.id()))
                             .flatMap(other -> Remedies.toOpen(other, view).stream())
@@ -140,7 +140,7 @@ final class NodeRequests {
     private static Verdict ofWitness(String what, NodeId node) {
         return Verdicts.refused(
                 what,
-                "it is a witness: it runs no VMs, and is given none",
+                "it is a witness, which runs no VMs",
                 "stop it before work on its machine: nodes keep their leases as long as a majority of the voters runs",
                 "drover node show " + node);
     }
@@ -259,12 +259,12 @@ final class NodeRequests {
                 case IMMEDIATE -> "another operation has to end first";
             };
             notes.add("not returning: " + Summaries.names(live) + ", because " + why
-                    + "; to bring back what the drain took: drover node resume " + node + " --failback immediate");
+                    + "; to bring back the drained VMs: drover node resume " + node + " --failback immediate");
         }
         List<VmId> fixed = byLive.getOrDefault(false, List.of());
         if (!fixed.isEmpty()) {
             notes.add("not returning: " + Summaries.names(fixed)
-                    + ", which cannot move live; at the price of a restart: drover vm migrate "
+                    + ", which cannot be live migrated; to move with a restart: drover vm migrate "
                     + fixed.get(0).argument()
                     + " --to " + node + " --type restart");
         }
@@ -282,7 +282,7 @@ final class NodeRequests {
         }
         NodeState state = NodeStates.of(found.get(), view);
         if (state == NodeState.ISOLATED || state == NodeState.DOWN) {
-            return Verdicts.refused(what, "it is out of contact", "drover node show " + request.node());
+            return Verdicts.refused(what, "it is unresponsive", "drover node show " + request.node());
         }
         boolean already = view.operations().values().stream()
                 .anyMatch(operation -> !operation.state().isFinal()

@@ -13,7 +13,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.util.Optional;
 
-/** Decides which degree of care a VM may get, and what a request may do to it under that degree. */
+/** Decides which protection level a VM may have, and which requests that level allows. */
 final class ProtectionLevels {
     private ProtectionLevels() {}
 
@@ -27,23 +27,27 @@ final class ProtectionLevels {
                 : vm.withUnleased(!vm.isProtected() || vm.traits().isKnown()).withLeaseSuspended(false);
     }
 
-    /** Returns a VM whose settings have changed. A lower degree takes effect at once, a higher one by its owner. */
+    /**
+     * Returns a VM whose settings have changed. A lower level takes effect at once; the VM's owner applies a higher
+     * one.
+     */
     static VmSpec changed(VmSpec vm) {
         return vm.withUnleased(vm.isUnleased() || !vm.isProtected()).withLeaseSuspended(vm.isFreedByPowerOff());
     }
 
-    /** Returns why the cluster cannot store a VM's degree. */
+    /** Returns why the cluster cannot store a VM's protection level. */
     static Optional<Verdict> unlessStorable(ClusterView view, String what, VmSpec vm) {
         return view.settings().featureLevel() >= FeatureLevel.CARE || vm.care() == ProtectionLevel.PROTECTED
                 ? Optional.empty()
                 : Optional.of(Verdicts.refused(
                         RefusalCode.FEATURE_LEVEL,
                         what,
-                        "older versions of Drover would protect it all the same, and the cluster still admits them",
+                        "older versions of Drover would treat it as highly available, and the cluster functional"
+                                + " level still allows those versions",
                         "once all nodes run this version: drover upgrade commit"));
     }
 
-    /** Returns why a VM cannot change to the degree that is asked for. */
+    /** Returns why a VM cannot change to the requested protection level. */
     static Optional<Verdict> refusal(ClusterView view, VmRecord vm, VmSpec next) {
         if (next.care() == vm.spec().care()) {
             return Optional.empty();
@@ -53,7 +57,8 @@ final class ProtectionLevels {
             MobilityLimit mobilityLimit = next.traits().pin().orElseThrow();
             return Optional.of(Verdicts.refused(
                     what,
-                    "it can only be " + Words.of(next.degree()) + ", because " + mobilityLimit.text(),
+                    "its protection level can only be '" + Words.of(next.degree()) + "', because "
+                            + mobilityLimit.text(),
                     mobilityLimit == MobilityLimit.ROLE
                             ? "remove it from Drover, and add it with --take-over"
                             : "change that in Hyper-V first"));

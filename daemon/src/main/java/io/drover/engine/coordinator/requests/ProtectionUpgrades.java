@@ -13,7 +13,7 @@ import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 
-/** Protects a VM that was added with less care only because it could have no more, as soon as it can. */
+/** Makes a VM highly available as soon as it qualifies, if its lower protection level was chosen automatically. */
 public final class ProtectionUpgrades {
     private ProtectionUpgrades() {}
 

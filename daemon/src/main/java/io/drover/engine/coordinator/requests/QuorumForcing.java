@@ -38,7 +38,7 @@ public final class QuorumForcing {
     private static final String NOT_FORCED = "the quorum is not forced";
 
     /** A node that has not found a new coordinator yet only seems silent. */
-    private static final String SETTLING = "the coordinator is new, and waits one lease for reports";
+    private static final String SETTLING = "the coordinator was just elected, and waits one lease duration for reports";
 
     private QuorumForcing() {}
 
@@ -48,7 +48,7 @@ public final class QuorumForcing {
             return new Verdict.Refused(RequestError.of(
                     ErrorKind.USAGE,
                     NOT_FORCED,
-                    "no reason is given (expected: how you made sure that the silent hosts are off)",
+                    "no reason is given (expected: how you made sure that the unresponsive hosts are off)",
                     "drover quorum force --reason TEXT"));
         }
         Optional<Verdict> refusal = refusal(view, request);
@@ -87,7 +87,7 @@ public final class QuorumForcing {
         NodeId first = firstVoter(view).orElseThrow();
         round.put(
                 view.voters().forcedTo(first),
-                Reason.of(Severity.WARNING, EventKind.QUORUM, "voters", "start again with " + first)
+                Reason.of(Severity.WARNING, EventKind.QUORUM, "voters", "are reset to " + first)
                         .by(actor));
     }
 
@@ -130,7 +130,7 @@ public final class QuorumForcing {
         if (!NodeStates.isHeard(node, view.now())) {
             Duration silence = Duration.between(SignsOfLife.lastOrKnown(node, view), view.now());
             if (silence.compareTo(view.settings().longestLease().duration()) < 0) {
-                return Optional.of("has been silent for only " + Suspicion.seconds(silence));
+                return Optional.of("has been unresponsive for only " + Suspicion.seconds(silence));
             } else if (node.live().isPresent()) {
                 return Optional.of("is still connected to ZooKeeper");
             }

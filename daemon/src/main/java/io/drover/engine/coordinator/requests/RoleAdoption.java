@@ -18,14 +18,14 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * Decides whether a Windows cluster may lose a role: only if nothing else goes with it, and if Drover is known to be
- * able to fail the VM over in its place. Pure.
+ * Decides whether a role may be adopted from a Windows cluster: only if its group holds nothing but the VM, and
+ * Drover is known to be able to fail the VM over. Pure.
  */
 public final class RoleAdoption {
     private RoleAdoption() {}
 
     /**
-     * Returns why the role has to stay. Whoever asks for less care than protection gives that up knowingly.
+     * Returns why the role has to stay. A request for a lower protection level waives the failover check.
      *
      * @param keepsQuorum whether the cluster could still decide without the VM's host
      */
@@ -41,7 +41,8 @@ public final class RoleAdoption {
             return refused(vm, refused.why(), refused.remedy());
         }
         if (!vm.mayBe(((RoleRemoval.Allowed) removal).hypervisorId())) {
-            return refused(vm, "the role '" + plan.role().name() + "' has another VM by now", "drover vm discover");
+            return refused(
+                    vm, "the role '" + plan.role().name() + "' now contains a different VM", "drover vm discover");
         }
         List<String> heirs = owners.possible().stream()
                 .filter(computer -> !computer.equalsIgnoreCase(vm.traits().host()))
@@ -61,8 +62,8 @@ public final class RoleAdoption {
                 .flatMap(why -> refused(
                         vm,
                         "its Windows cluster fails it over, and Drover would not: " + why,
-                        "mend that first",
-                        "to do without failover: add --care moved"));
+                        "fix that first",
+                        "to adopt it as migration only: add --care moved"));
     }
 
     private static Optional<String> noHeir(ClusterView view, VmSpec vm, List<String> heirs, Discovery found) {

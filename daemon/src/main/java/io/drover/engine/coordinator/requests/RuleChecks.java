@@ -31,7 +31,8 @@ final class RuleChecks {
             return Optional.of(Verdicts.refused(
                     RefusalCode.FEATURE_LEVEL,
                     what,
-                    "older versions of Drover would apply the rule to hosts, and the cluster still admits them",
+                    "older versions of Drover would apply the rule to hosts, and the cluster functional"
+                            + " level still allows those versions",
                     "once all nodes run this version: drover upgrade commit"));
         }
         // Earlier versions stored contradictions, and their backups must still restore. That happens while disarmed.

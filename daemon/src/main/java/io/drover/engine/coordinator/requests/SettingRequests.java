@@ -57,7 +57,8 @@ final class SettingRequests {
             return Verdicts.refused(
                     RefusalCode.FEATURE_LEVEL,
                     what,
-                    "older versions of Drover cannot read a window with several days, and the cluster still admits them",
+                    "older versions of Drover cannot read a window with several days, and the cluster"
+                            + " functional level still allows those versions",
                     "once all nodes run this version: drover upgrade commit",
                     "or choose one day");
         }
@@ -193,19 +194,19 @@ final class SettingRequests {
         }
         for (NodeView node : view.nodes().values()) {
             if (node.record().fencing() == FencingState.FENCING) {
-                return Optional.of("leases are not made shorter while a node is being fenced: " + node.id());
+                return Optional.of("the lease cannot be shortened while a node is being fenced: " + node.id());
             }
             boolean mayHold = node.record().fencing() == FencingState.CLEAR
                     && node.record().incarnation() > 0
                     && !NodeStates.isHeard(node, view.now());
             if (mayHold) {
                 return Optional.of(
-                        "leases are not made shorter while a node is out of contact, because it would miss the"
+                        "the lease cannot be shortened while a node is unresponsive, because it would miss the"
                                 + " change: " + node.id());
             }
         }
         return view.voters().known()
                 ? Optional.empty()
-                : Optional.of("leases are not made shorter while the voters are changing");
+                : Optional.of("the lease cannot be shortened while the voters are changing");
     }
 }

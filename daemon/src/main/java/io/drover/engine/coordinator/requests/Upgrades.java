@@ -38,7 +38,7 @@ public final class Upgrades {
         Round round = new Round(view);
         if (view.settings().featureLevel() < FeatureLevel.NEWEST) {
             if (!view.unreadable().isEmpty()) {
-                return Verdicts.unreadable("the feature level");
+                return Verdicts.unreadable("the cluster functional level");
             }
             Optional<Verdict> refusal = view.nodes().values().stream()
                     .flatMap(node -> refusal(node, view).stream())
@@ -61,13 +61,14 @@ public final class Upgrades {
                     REFUSED,
                     name + " does not report, so its version is unknown",
                     "start its agent",
-                    "if it is gone for good: drover node remove " + node.id()));
+                    "if it is permanently gone: drover node remove " + node.id()));
         }
         NodeReport report = node.report().orElseThrow();
         if (report.abilities().featureLevel() < FeatureLevel.NEWEST) {
             return Optional.of(Verdicts.refused(
                     REFUSED,
-                    name + " knows only feature level " + report.abilities().featureLevel(),
+                    name + " supports only cluster functional level "
+                            + report.abilities().featureLevel(),
                     "upgrade it first"));
         }
         // This is where a missing or outdated guard is reported.
@@ -83,7 +84,7 @@ public final class Upgrades {
                                 Severity.INFO,
                                 EventKind.OPERATION,
                                 Reason.CLUSTER,
-                                "has feature level " + FeatureLevel.NEWEST)
+                                "has functional level " + FeatureLevel.NEWEST)
                         .by(actor));
     }
 }

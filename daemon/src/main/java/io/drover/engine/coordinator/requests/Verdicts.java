@@ -54,7 +54,7 @@ final class Verdicts {
                 RefusalCode.UNREADABLE_RECORD,
                 "cannot act on " + what,
                 ClusterView.TOO_OLD,
-                "update Drover on all nodes",
+                "upgrade Drover on all nodes",
                 "drover status");
     }
 
@@ -72,7 +72,8 @@ final class Verdicts {
                 : Optional.of(refused(
                         RefusalCode.FEATURE_LEVEL,
                         what,
-                        "older versions of Drover cannot read the name '" + vm + "', and the cluster still admits them",
+                        "older versions of Drover cannot read the name '" + vm
+                                + "', and the cluster functional level still allows those versions",
                         "once all nodes run this version: drover upgrade commit",
                         "or use a name of letters, digits, '.', '_' and '-'"));
     }
@@ -91,7 +92,8 @@ final class Verdicts {
                 : Optional.of(refused(
                         RefusalCode.FEATURE_LEVEL,
                         what,
-                        "older versions of Drover would start the VMs again, and the cluster still admits them",
+                        "older versions of Drover would start the VMs again, and the cluster functional level"
+                                + " still allows those versions",
                         "once all nodes run this version: drover upgrade commit"));
     }
 

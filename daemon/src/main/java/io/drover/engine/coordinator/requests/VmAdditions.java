@@ -77,8 +77,8 @@ final class VmAdditions {
             String state = switch (Reports.guest(view, id, runs.node())
                     .map(GuestReport::state)
                     .orElse(GuestState.RUNNING)) {
-                case SAVED -> "it is saved there, and stays so until it is started";
-                case PAUSED -> "it is paused there, and stays so until somebody resumes it";
+                case SAVED -> "it is saved there, and stays saved until it is started";
+                case PAUSED -> "it is paused there, and stays paused until somebody resumes it";
                 default -> "it runs there already";
             };
             return accepted(
@@ -86,7 +86,7 @@ final class VmAdditions {
                     adopted(view, first(view, request), runs),
                     Set.of(runs.node()),
                     request,
-                    "is added and given to " + runs.node() + " (" + state + ")");
+                    "is added and assigned to " + runs.node() + " (" + state + ")");
         }
         boolean isConfirmed = found instanceof Whereabouts.Unsure && request.isConfirmedOff();
         if (isConfirmed && request.context().reason().isBlank()) {
@@ -179,7 +179,7 @@ final class VmAdditions {
 
     private static Optional<Whereabouts> misnamed(ClusterView view, Request.AddVm request) {
         return GuestNames.misleading(view, request.spec())
-                .map(node -> new Whereabouts.Unsure(node, "has not said yet which of its guests that is", true));
+                .map(node -> new Whereabouts.Unsure(node, "has not yet reported which of its guests is this VM", true));
     }
 
     /** Returns the node whose host has described the VM. */
@@ -243,7 +243,7 @@ final class VmAdditions {
         }
         if (vm.spec().isWatched()) {
             return Verdicts.refused(
-                    what, "it is off, and the cluster starts no VM that it only watches", "add it with --state off");
+                    what, "it is off, and the cluster starts no VM that it only monitors", "add it with --state off");
         }
         Optional<NodeId> wanted = request.node()
                 .or(() -> vm.phase().node().filter(unused -> !vm.spec().isProtected()));
@@ -251,7 +251,7 @@ final class VmAdditions {
         // Nothing would start a VM that needs an operator, and an operator's choice of node would be forgotten.
         boolean mayWait = wanted.isEmpty() && vm.spec().priority() != Priority.NO_AUTO_START;
         if (choice instanceof Choice.Nowhere && mayWait && Verdicts.makesRoom(round, vm.spec())) {
-            return accepted(round, vm, Set.of(), request, "is added, and starts once room is made" + word);
+            return accepted(round, vm, Set.of(), request, "is added, and starts once capacity has been freed" + word);
         }
         if (choice instanceof Choice.Nowhere nowhere) {
             return Verdicts.refused(
@@ -275,7 +275,7 @@ final class VmAdditions {
                 vm.assignedTo(chosen.target()),
                 Set.of(),
                 request,
-                "is added and given to " + chosen.target() + " (" + chosen.why() + ")" + word);
+                "is added and assigned to " + chosen.target() + " (" + chosen.why() + ")" + word);
     }
 
     /**

@@ -57,7 +57,7 @@ final class VmRequests {
                     "VM '" + request.vm() + "' is not removed",
                     busy.map(operation -> "operation " + operation.id() + " is working on it")
                             .orElse("it is moving to another node"),
-                    "wait for its end, or cancel it with 'drover vm cancel "
+                    "wait for the move to finish, or cancel it with 'drover vm cancel "
                             + request.vm().argument() + "'");
         }
         Optional<String> hindrance =
@@ -114,7 +114,7 @@ final class VmRequests {
         }
         return Optional.of(
                 isPaused
-                        ? "node " + owner.id() + " holds it until it has its lease again"
+                        ? "node " + owner.id() + " keeps it paused or saved until the node regains its lease"
                         : "it is being started or stopped on node " + owner.id());
     }
 
@@ -222,7 +222,7 @@ final class VmRequests {
         List<NodeId> preferred = vm.spec().preferredOwners();
         Optional<NodeId> home = last.filter(node -> preferred.isEmpty() || preferred.contains(node));
         return home.isPresent() && Destinations.toStart(round, vm, Set.of(), home) instanceof Choice.Chosen chosen
-                ? new Choice.Chosen(chosen.target(), "where it was last")
+                ? new Choice.Chosen(chosen.target(), "its last host")
                 : Destinations.toStart(round, vm, Set.of(), Optional.empty());
     }
 
@@ -248,7 +248,7 @@ final class VmRequests {
             return Verdicts.refused(
                     what,
                     "it is moving from " + migrating.source() + " to " + migrating.target(),
-                    "wait for its end, or cancel it with 'drover vm cancel "
+                    "wait for the move to finish, or cancel it with 'drover vm cancel "
                             + vm.id().argument() + "'");
         }
         Set<NodeId> standsOn = Set.of();

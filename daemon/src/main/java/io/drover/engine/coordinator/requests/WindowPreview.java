@@ -62,7 +62,7 @@ final class WindowPreview {
     private static Stream<Reason> obstacles(ClusterView view) {
         List<NodeId> hosts = new MaintenanceState(view).hosts();
         Stream<Reason> refusal = MaintenanceOrders.refusal(view).stream()
-                .map(why -> warning(Reason.CLUSTER, "could not start a run now: " + why));
+                .map(why -> warning(Reason.CLUSTER, "could not start a rolling update now: " + why));
         Stream<Reason> drains = hosts.stream()
                 .limit(DRAINS_MAX)
                 .flatMap(host -> obstacle(view, host).map(text -> warning(host, text)).stream());

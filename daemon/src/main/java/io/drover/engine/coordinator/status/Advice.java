@@ -44,7 +44,7 @@ public final class Advice {
         Duration usual = LeaseTerms.DEFAULTS.blip();
         return lease.blip().compareTo(usual) >= 0
                 ? Optional.empty()
-                : Optional.of("an outage of more than " + DurationText.format(lease.blip())
+                : Optional.of("a network interruption of more than " + DurationText.format(lease.blip())
                         + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
                         + DurationText.format(usual));
     }
@@ -61,7 +61,7 @@ public final class Advice {
         return view.nodes().values().stream().allMatch(node -> node.record().mode() == NodeMode.ACTIVE)
                 ? Optional.empty()
                 : SpareCapacity.shortage(view)
-                        .map(why -> "the spare room is in use while a host is out of service: " + why);
+                        .map(why -> "the spare capacity is in use while a host is out of service: " + why);
     }
 
     private static Optional<String> onWindow(ClusterView view) {

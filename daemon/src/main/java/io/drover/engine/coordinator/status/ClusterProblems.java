@@ -104,7 +104,7 @@ final class ClusterProblems {
             }
         });
         if (state.isRunnerSilent()) {
-            problems.add(FaultCatalog.maintenanceStopped(run, run.runner() + " gives no sign of life"));
+            problems.add(FaultCatalog.maintenanceStopped(run, run.runner() + " is unresponsive"));
         } else if (state.isBrokenOff()) {
             problems.add(FaultCatalog.maintenanceStopped(run, "its process has ended, and the host is still drained"));
         } else if (state.isGivenUp() && failed.isEmpty()) {

@@ -60,14 +60,15 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         if (vm.desired() != DesiredState.RUNNING || condition.state() != VmState.RUNNING) {
             sentences.add("it should be " + (vm.desired() == DesiredState.RUNNING ? "running" : "off"));
         }
-        vm.drainedFrom().ifPresent(node -> sentences.add("a drain took it from " + node + ", and it may return there"));
+        vm.drainedFrom()
+                .ifPresent(node -> sentences.add("a drain moved it from " + node + ", and it may return there"));
         // A move that succeeded, or began on another node, is no reason for the VM to be where it is now.
         vm.lastMigration()
                 .filter(last -> last.outcome() != MigrationResult.Outcome.SUCCEEDED)
                 .filter(last -> vm.phase().node().equals(Optional.of(last.source())))
                 .ifPresent(last -> sentences.add("its last move, " + last.source() + " to " + last.target() + ", "
                         + (last.outcome() == MigrationResult.Outcome.NO_SLOT
-                                ? "found no slot"
+                                ? "found no free migration slot"
                                 : last.outcome().name().toLowerCase(Locale.ROOT))
                         + (last.reason().isEmpty() ? "" : ": " + last.reason())));
         for (VmFailure failure : vm.failures()) {
@@ -75,7 +76,7 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
                     + failure.reason());
         }
         if (!view.settings().failover().isArmed(view.now())) {
-            sentences.add("the cluster is disarmed: automatic starts and moves are off");
+            sentences.add("automatic failover is suspended: automatic starts and moves are off");
         }
         view.operations().values().stream()
                 .filter(operation -> !operation.state().isFinal())

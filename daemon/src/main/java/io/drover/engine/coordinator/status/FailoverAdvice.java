@@ -92,7 +92,7 @@ public record FailoverAdvice(String id, FailoverAdviceKind kind, String subject,
             case FEATURE_LEVEL ->
                 advice(
                         cause,
-                        "At this feature level, a host's failover copies up to " + bytes
+                        "At this cluster functional level, a host's failover copies up to " + bytes
                                 + " of state files. The estimate assumes "
                                 + ByteCount.text(FailoverEstimator.COPY_BYTES_PER_SECOND) + "/s.",
                         "Upgrade all nodes, then run: drover upgrade commit");

@@ -27,7 +27,7 @@ public final class HealthChanges {
         List<Reason> changes = new ArrayList<>();
         onlyIn(now.lostSince(), earlier.lostSince())
                 .forEach(loss -> changes.add(Reason.of(
-                        Severity.ERROR, EventKind.STORAGE_LOST, loss.node(), "does not reach " + loss.share())));
+                        Severity.ERROR, EventKind.STORAGE_LOST, loss.node(), "cannot reach " + loss.share())));
         onlyIn(earlier.lostSince(), now.lostSince())
                 .filter(loss -> view.node(loss.node())
                         .filter(node -> node.abilities().reach(loss.share()).isReached())

@@ -29,22 +29,22 @@ public final class NodeMessages {
                 parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
             case DOWN -> parts.add(down(node.record(), view));
             case QUARANTINED ->
-                parts.add("was lost " + node.record().departures().size() + " times recently; may own no VMs until "
+                parts.add("failed " + node.record().departures().size() + " times recently; accepts no VMs until "
                         + node.record()
                                 .quarantinedUntil()
                                 .map(until ->
                                         until.truncatedTo(ChronoUnit.SECONDS).toString())
-                                .orElse("it is cleared"));
+                                .orElse("the quarantine is cleared"));
             case UP, PAUSED -> {}
         }
         HostHealth.worst(node, view)
-                .ifPresent(probe -> parts.add("probe " + probe.name() + " "
+                .ifPresent(probe -> parts.add("health check " + probe.name() + " "
                         + probe.level().name().toLowerCase(Locale.ROOT) + ": " + probe.evidence()));
         HostHealth.whySpared(node, view).ifPresent(parts::add);
         if (!node.record().openFaults().isEmpty()) {
             parts.add("after the repair: drover node clear-faults " + node.id());
         }
-        NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it is given no VMs"));
+        NodeStates.byItsReport(node).ifPresent(why -> parts.add(why + ", so it accepts no VMs"));
         view.operations().values().stream()
                 .filter(operation -> operation.state() == OperationState.RUNNING
                         && operation.node().equals(Optional.of(node.id())))
@@ -71,7 +71,7 @@ public final class NodeMessages {
         boolean hasUnprotected = !node.unmanaged().vms().isEmpty()
                 || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isUnleased());
         return hasUnprotected && !node.isConfirmedOff()
-                ? "it failed, and the state of its unprotected VMs is unknown"
+                ? "it failed, and the state of its VMs without high availability is unknown"
                 : "it failed, and runs no VMs";
     }
 

@@ -55,7 +55,7 @@ public record QuorumView(
         int alive = (int) voters.stream().filter(Voter::alive).count();
         int spare = alive - set.majority();
         Optional<String> change = set.version() > 0 && !set.known()
-                ? Optional.of("version " + set.version() + " is being made known to the voters")
+                ? Optional.of("version " + set.version() + " is being distributed to the voters")
                 : Voters.next(view).map(Voters.Change::why);
         return new QuorumView(
                 voters,

@@ -85,7 +85,7 @@ public final class RuleStates {
             return "it is not enforced: it guides placement, but moves no VM";
         }
         if (!round.isArmed()) {
-            return "the cluster is disarmed";
+            return "automatic failover is suspended";
         }
         Optional<String> contradiction = Affinity.contradictions(
                         round.view().settings().rules())
@@ -114,7 +114,7 @@ public final class RuleStates {
         Map<VmId, String> found = new HashMap<>();
         for (AffinityRule rule : view.settings().rules()) {
             if (rule.enforced() && !holds(rule, places(rule, view))) {
-                String text = "rule '" + rule.name() + "' does not hold: see drover rules list";
+                String text = "rule '" + rule.name() + "' is violated: see drover rules list";
                 rule.vms().forEach(vm -> found.putIfAbsent(vm, text));
             }
         }

@@ -185,7 +185,8 @@ final class VmProblems {
         reasons.values().removeIf(String::isEmpty);
         String remedy = view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS
                 ? "Drover removes it after: drover upgrade commit"
-                : "it is removed once the VM's host has moved the definition; if that fails, the VM's events say why";
+                : "it is removed once the VM's host has moved the configuration; if that fails, the VM's"
+                        + " events say why";
         StaleRegistrations.sharing(node, view).forEach(vm -> reasons.put(vm.id(), remedy));
         return reasons.entrySet().stream()
                 .filter(unused -> NodeStates.isHeard(node, view.now()))

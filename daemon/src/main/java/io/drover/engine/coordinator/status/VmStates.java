@@ -115,7 +115,7 @@ public final class VmStates {
                     : Found.waiting(
                             Cause.HOST_OUT_OF_CONTACT,
                             () -> "waiting for " + assigned.owner()
-                                    + ", which is out of contact and alone may have it");
+                                    + ", which is unresponsive and is the only host that may have the VM");
         }
         return stopped(vm);
     }
@@ -136,7 +136,7 @@ public final class VmStates {
     private static String migrating(VmRecord vm, Phase.Migrating migrating, ClusterView view) {
         for (NodeId node : List.of(migrating.source(), migrating.target())) {
             if (!isInContact(node, view)) {
-                return node + " is out of contact; nothing is done before it answers";
+                return node + " is unresponsive; Drover waits until it answers";
             }
         }
         String late = OverdueMoves.word(vm, migrating, view)
@@ -185,7 +185,7 @@ public final class VmStates {
             return new Found(
                     VmState.SAVED,
                     Cause.OUTSIDE_ACT,
-                    () -> "somebody has saved it, so the cluster does not restore it");
+                    () -> "it was saved outside Drover, so the cluster does not restore it");
         }
         return switch (state) {
             case RUNNING -> new Found(VmState.RUNNING, () -> aside(vm, message.get()));
@@ -216,7 +216,9 @@ public final class VmStates {
                 && !view.settings().failover().isArmed(view.now())
                 && message.get().isEmpty();
         return isLeftAlone
-                ? Found.waiting(Cause.DISARMED, () -> "waiting for an operator: it ended, and the cluster is disarmed")
+                ? Found.waiting(
+                        Cause.DISARMED,
+                        () -> "waiting for an operator: the VM has stopped, and automatic failover is suspended")
                 : new Found(VmState.STARTING, message);
     }
 
@@ -249,7 +251,8 @@ public final class VmStates {
 
     private static String withoutLease(NodeId owner) {
         return owner
-                + " is down, and it is not protected, so it may still run there; if the host is gone for good: drover node confirm-dead "
+                + " is down, and the VM is not highly available, so it may still run there; if the host is"
+                + " permanently gone: drover node confirm-dead "
                 + owner + " --reason TEXT";
     }
 
@@ -260,21 +263,20 @@ public final class VmStates {
                         "waiting for fencing of " + owner.id() + ": " + NodeStates.fencingProgress(owner, view))
                 : new Why(
                         Cause.HOST_OUT_OF_CONTACT,
-                        owner.id() + " " + NodeStates.isolated(owner, view)
-                                + "; nothing proves that it does not run there");
+                        owner.id() + " " + NodeStates.isolated(owner, view) + "; the VM may still be running there");
     }
 
     private static String release(VmRecord vm, NodeView owner, ClusterView view) {
         if (vm.has(OutsideAct.Kind.SAVED)) {
-            return "its saved memory is there; to start it without: drover vm start "
+            return "its saved state is on that host; to start it without that state: drover vm start "
                     + vm.id().argument();
         }
         if (StorageStay.applies(view, owner.record(), vm)) {
             return "it fails over when another host reaches its storage";
         }
         return view.settings().failover().isArmed(view.now())
-                ? "it is about to be given to another node"
-                : "automatic action is disarmed, so it is given to no other node";
+                ? "it is about to be assigned to another node"
+                : "automatic failover is suspended, so it is not assigned to another node";
     }
 
     private Found stopped(VmRecord vm) {
@@ -292,9 +294,9 @@ public final class VmStates {
                         VmState.RUNNING,
                         Cause.OUTSIDE_ACT,
                         () -> "it is to be off and runs on " + node
-                                + ", where somebody may have started it by hand: 'drover vm stop "
+                                + ", where somebody may have started it manually: 'drover vm stop "
                                 + vm.id().argument()
-                                + "' ends it, 'drover vm start " + vm.id().argument() + "' keeps it");
+                                + "' stops it, 'drover vm start " + vm.id().argument() + "' keeps it running");
     }
 
     /** A host that does not report may have it. */
@@ -313,7 +315,8 @@ public final class VmStates {
 
     private Why waitsFor(VmRecord vm) {
         if (NodeStates.isSettling(view)) {
-            return new Why(Cause.WHEREABOUTS_UNKNOWN, "waiting for the new coordinator to hear from all nodes");
+            return new Why(
+                    Cause.WHEREABOUTS_UNKNOWN, "waiting for the new coordinator to receive reports from all nodes");
         }
         return Starts.answer(round(), vm) instanceof Starts.Answer.Waits waits
                 ? new Why(waits.cause(), waits.why())
@@ -394,7 +397,7 @@ public final class VmStates {
                     : "it cannot be stopped and still runs on ";
             return what + placed.owner() + said;
         }
-        String cause = vm.failures().isEmpty() ? "given up" : FailureHistory.lastFailure(vm);
+        String cause = vm.failures().isEmpty() ? "no longer restarted" : FailureHistory.lastFailure(vm);
         return cause
                 + (vm.failed() ? "; " + GiveUps.outlook(vm, view) : "")
                 + discardAdvice(vm, view)

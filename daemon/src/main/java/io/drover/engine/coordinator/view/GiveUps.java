@@ -68,7 +68,7 @@ public final class GiveUps {
         }
         String when = at.get().isAfter(view.now())
                 ? "at " + at.get().truncatedTo(ChronoUnit.SECONDS)
-                : "when a host has room";
+                : "when a host has capacity";
         boolean isByUser = vm.lastGiveUp().filter(GiveUp::isByUserLimit).isPresent();
         return (isByUser ? "the configured restart limits allow the next try " : "Drover tries again ") + when
                 + "; to try now: " + command;

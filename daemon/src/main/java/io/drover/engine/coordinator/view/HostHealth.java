@@ -63,23 +63,25 @@ public final class HostHealth {
         return signals;
     }
 
-    /** Describes a signal, such as "probe disk is critical: ...". */
+    /** Describes a signal, such as "health check disk is critical: ...". */
     public static String text(ProbeStatus signal) {
         String verdict = signal.level() == HealthLevel.WARNING ? "reports a warning" : "is " + Words.of(signal.level());
-        return "probe " + signal.name() + " " + verdict + ": " + signal.evidence();
+        return "health check " + signal.name() + " " + verdict + ": " + signal.evidence();
     }
 
     /** Returns why a host that has a critical signal is only avoided. */
     public static Optional<String> whySpared(NodeView node, ClusterView view) {
         HealthFindings findings = view.findings().health();
         if (findings.beyondBudget().contains(node.id())) {
-            return Optional.of("it is only avoided, because health.budget is "
-                    + view.settings().health().budget() + "; to empty it: drover node drain " + node.id());
+            return Optional.of("the host is avoided but not evacuated, because health.budget is "
+                    + view.settings().health().budget() + "; to move its VMs: drover node drain " + node.id());
         }
         boolean isCommon = !findings.common().isEmpty()
                 && !isCritical(node, view)
                 && signals(node, findings).stream()
                         .anyMatch(signal -> findings.common().contains(signal.name()));
-        return isCommon ? Optional.of("no VM is moved, because most hosts show the same") : Optional.empty();
+        return isCommon
+                ? Optional.of("no VM is moved, because the same health check fails on most hosts")
+                : Optional.empty();
     }
 }

@@ -103,7 +103,7 @@ public record MaintenanceState(ClusterView view) {
         return plannedStart()
                 .flatMap(start -> nextWindow()
                         .filter(span -> !span.until().isAfter(start))
-                        .map(span -> "the run planned for " + window.format(start)
+                        .map(span -> "the rolling update planned for " + window.format(start)
                                 + " blocks every maintenance window before it, starting with "
                                 + window.format(span.from()) + "; to use those windows: drover maintenance cancel"));
     }

@@ -219,9 +219,9 @@ public final class NodeStates {
         } else if (node.record().isExpectedBack(view.now())) {
             return "has no agent after a clean stop";
         } else if (Suspicion.of(node, view).isPresent()) {
-            return "is suspected to be dead";
+            return "is suspected to have failed";
         }
-        return isHeard(node, view.now()) ? "is not connected to ZooKeeper" : "is out of contact";
+        return isHeard(node, view.now()) ? "is not connected to ZooKeeper" : "is unresponsive";
     }
 
     /** Returns why a node is isolated, with figures, worded to follow the node's name. */
@@ -236,17 +236,17 @@ public final class NodeStates {
         }
         Optional<Suspicion> suspicion = Suspicion.of(node, view);
         if (suspicion.isPresent()) {
-            return "is suspected: " + suspicion.get().why();
+            return "is suspected to have failed: " + suspicion.get().why();
         }
         if (isHeard(node, view.now())) {
             return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
         }
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
         return renewed.filter(age -> age.compareTo(SILENCE) < 0)
-                .map(age -> "is out of contact and cannot be asked to move its VMs, but renewed its lease "
+                .map(age -> "is unresponsive and cannot be asked to move its VMs, but renewed its lease "
                         + Suspicion.seconds(age) + " ago"
                         + SignsOfLife.trouble(node, view).map(why -> ": " + why).orElse(""))
-                .orElse("is out of contact");
+                .orElse("is unresponsive");
     }
 
     private static Optional<String> withoutLease(NodeView node) {
@@ -260,7 +260,7 @@ public final class NodeStates {
     private static Optional<String> unhealthy(NodeView node, ClusterView view) {
         return HostHealth.worst(node, view)
                 .filter(signal -> signal.level().compareTo(HealthLevel.CRITICAL) >= 0)
-                .map(signal -> "is unhealthy: probe " + signal.name() + ": " + signal.evidence());
+                .map(signal -> "is unhealthy: health check " + signal.name() + ": " + signal.evidence());
     }
 
     /** Describes the progress toward proving that a node is fenced. */

@@ -70,7 +70,7 @@ public final class RemainingVms {
                 .or(() -> HostSuitability.noOtherHost(view, spec, host))
                 .or(() -> spec.isWatched() ? Optional.of("Drover only monitors it") : Optional.empty());
         if (obstacle.isPresent()) {
-            return obstacle.get() + "; move or restore it yourself, or give it up: drover vm remove "
+            return obstacle.get() + "; move or restore it yourself, or remove it from the cluster: drover vm remove "
                     + vm.id().argument();
         }
         return vm.desired() == DesiredState.RUNNING && spec.failsOver()

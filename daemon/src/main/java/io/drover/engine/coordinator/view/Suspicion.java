@@ -83,14 +83,14 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
     public static Optional<String> hindrance(ClusterView view) {
         FailoverPolicy policy = view.settings().failover();
         if (!policy.isArmed(view.now())) {
-            return Optional.of("automatic action is disarmed"
+            return Optional.of("automatic failover is suspended"
                     + (policy.disarmReason().isEmpty() ? "" : " (" + policy.disarmReason() + ")"));
         }
         int heard = SignsOfLife.heardVoters(view).size();
         if (view.voters().members().isEmpty() || heard < view.voters().majority()) {
-            return Optional.of("the coordinator hears " + heard + " of "
+            return Optional.of("the coordinator can reach " + heard + " of "
                     + view.voters().members().size() + " voters (needed: "
-                    + view.voters().majority() + "), so it may be the one that is cut off");
+                    + view.voters().majority() + "), so the coordinator itself may be isolated");
         }
         return recovery(view);
     }
@@ -101,8 +101,8 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
         return view.findings()
                 .cutOffAt()
                 .filter(at -> view.now().isBefore(at.plus(grace)))
-                .map(at -> "the coordinator was just cut off itself, and gives the others " + seconds(grace)
-                        + " to return");
+                .map(at -> "the coordinator was isolated a moment ago, and gives the other nodes " + seconds(grace)
+                        + " to reconnect");
     }
 
     private static boolean isMember(NodeView node) {

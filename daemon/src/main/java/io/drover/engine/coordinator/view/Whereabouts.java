@@ -119,7 +119,8 @@ public sealed interface Whereabouts {
         String trouble = guest.map(GuestReport::message).orElse("");
         return new RunsUnheld(
                 node.id(),
-                "runs it, and has not said yet that its lease holds it" + (trouble.isEmpty() ? "" : ": " + trouble),
+                "runs it, and has not yet confirmed that its lease covers the VM"
+                        + (trouble.isEmpty() ? "" : ": " + trouble),
                 true);
     }
 
@@ -139,19 +140,21 @@ public sealed interface Whereabouts {
                 return Optional.of(new RunsUnheld(node.id(), "runs it, and is being fenced", false));
             }
             return isNew && node.report().orElseThrow().mayStart().contains(vm)
-                    ? Optional.of(new Unsure(node.id(), "has not read yet that it was taken out of the cluster", true))
+                    ? Optional.of(
+                            new Unsure(node.id(), "has not yet learned that the VM was removed from the cluster", true))
                     : Optional.empty();
         }
         if (record.unmanaged().vms().contains(vm)) {
             return Optional.of(new Unsure(
                     node.id(),
-                    "ran it outside the cluster when it was last heard; only clustered VMs are sure to stop on a lost host",
+                    "ran it outside the cluster when it was last reachable; self-fencing stops only highly"
+                            + " available VMs",
                     false));
         }
         boolean mayLive = record.fencing() == FencingState.CLEAR || record.fencing() == FencingState.FENCING;
         boolean hasSpoken = record.unmanaged().incarnation() == record.incarnation();
         return isNew && mayLive && !hasSpoken
-                ? Optional.of(new Unsure(node.id(), "has rejoined and not said yet what it runs", true))
+                ? Optional.of(new Unsure(node.id(), "has rejoined and has not yet reported its VMs", true))
                 : Optional.empty();
     }
 }

@@ -79,7 +79,8 @@ public final class DiskCopies {
             throw new HypervisorException(
                     HypervisorException.Kind.STORAGE_UNREACHABLE,
                     "'" + recorded.path() + "' on this host was left by a move and is not the current disk",
-                    "use the host that has the disk; if you know better, delete '" + noteOf(recorded) + "'");
+                    "use the host that has the disk; if you are sure that this file is current, delete '"
+                            + noteOf(recorded) + "'");
         }
         return note.isSwitched() ? note.copy() : recorded;
     }
@@ -112,16 +113,16 @@ public final class DiskCopies {
     public static Optional<Objection> objection(VmSpec recorded, DiskSpec copy) {
         Path file = Path.of(copy.path());
         if (!file.isAbsolute()) {
-            return objection("'" + file + "' is no path on a Linux host", "name a path that begins with /");
+            return objection("'" + file + "' is not a path on a Linux host", "name a path that begins with /");
         }
         try {
             // This also fails if a file that is no note has the note's name.
             boolean isAbandoned = abandoned(recorded, copy).isPresent();
             if (Files.exists(file, LinkOption.NOFOLLOW_LINKS) && !isAbandoned) {
-                return objection("'" + file + "' exists already", "delete that file, or name another place");
+                return objection("'" + file + "' exists already", "delete that file, or choose another path");
             }
         } catch (IOException e) {
-            return objection("'" + file + "' cannot be examined: " + e, "name another place");
+            return objection("'" + file + "' cannot be examined: " + e, "choose another path");
         }
         Path above = Stream.iterate(file.resolveSibling(""), Objects::nonNull, Path::getParent)
                 .filter(Files::exists)
@@ -130,7 +131,8 @@ public final class DiskCopies {
         if (!Files.isDirectory(above) || !Files.isWritable(above)) {
             return objection(
                     "the agent cannot write into '" + above + "'",
-                    "give it that folder (ReadWritePaths= under systemd), or name another place");
+                    "give the agent write access to that folder (ReadWritePaths= under systemd), or choose"
+                            + " another path");
         }
         long free = above.toFile().getUsableSpace();
         // Only a warning, because the empty parts of a disk take no room.
@@ -140,7 +142,7 @@ public final class DiskCopies {
                         "NO_RESOURCES",
                         "'" + above + "' has " + ByteCount.text(free) + " free, and '" + file + "' may need "
                                 + ByteCount.text(copy.size()),
-                        "make room there",
+                        "free some space there",
                         Severity.WARNING));
     }
 
@@ -253,7 +255,7 @@ public final class DiskCopies {
      * deleted or replaced meanwhile.
      */
     public static void checkCopy(DiskCopy move) {
-        String what = "go over to '" + move.copy().path() + "'";
+        String what = "switch to '" + move.copy().path() + "'";
         try {
             if (!DiskFiles.isOfFullSize(move.copy())
                     || !DiskFiles.isInUse(Path.of(move.copy().path()))) {

@@ -85,7 +85,7 @@ public final class DiskFiles {
         Files.createFile(file, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-rw----")));
         HostProgram.run(
                 "create '" + file + "'",
-                "check that qemu-img is installed and that the folder has room",
+                "check that qemu-img is installed and that the folder has free space",
                 "qemu-img",
                 "create",
                 "-q",

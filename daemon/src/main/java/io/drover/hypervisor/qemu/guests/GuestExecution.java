@@ -39,13 +39,13 @@ public final class GuestExecution {
             if (now.get().state() == GuestState.RUNNING) {
                 return;
             }
-            throw refused("start", guest, now.get(), "resume it, or forget or stop it first");
+            throw refused("start", guest, now.get(), "resume it, or remove or stop it first");
         }
         if (guest.folder().isSaved()) {
             throw QemuFailure.refused(
                     "start VM '" + guest.vm() + "'",
                     "it is SAVED here",
-                    "restore it, or forget its saved memory first");
+                    "restore it, or discard its saved state first");
         }
         guest.folder().dropMemory();
         host.launch(guest, spec, false);
@@ -87,7 +87,7 @@ public final class GuestExecution {
             }
         }
         throw new HypervisorException(
-                Kind.TIMEOUT, "cannot pause VM '" + guest.vm() + "': it does not stay held", "turn it off");
+                Kind.TIMEOUT, "cannot pause VM '" + guest.vm() + "': it does not stay paused", "turn it off");
     }
 
     /** Cuts the connections to copies on other hosts. QEMU would wait for a dead host before it pauses or cancels. */
@@ -121,7 +121,7 @@ public final class GuestExecution {
             throw refused("resume", guest, now, "wait until all of its state is here");
         }
         if (now.isInLastPart() || now.isMigrationActive()) {
-            throw refused("resume", guest, now, "wait for the end of the sending or cancel it");
+            throw refused("resume", guest, now, "wait for the migration to finish, or cancel it");
         }
         guest.folder().dropMemory(); // The saved memory is about to become stale.
         letGo(guest);
@@ -225,7 +225,7 @@ public final class GuestExecution {
             if (System.nanoTime() - end > 0) {
                 throw new HypervisorException(
                         Kind.TIMEOUT,
-                        "cannot end the sending of VM '" + guest.vm() + "': QEMU is still at it after "
+                        "cannot cancel the migration of VM '" + guest.vm() + "': QEMU is still sending after "
                                 + CANCEL_DEADLINE.toSeconds() + " s",
                         "look at the guest on both hosts");
             }

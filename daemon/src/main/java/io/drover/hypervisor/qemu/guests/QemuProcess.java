@@ -109,7 +109,7 @@ public final class QemuProcess {
                     Kind.TIMEOUT,
                     "cannot " + what + ": process " + process.pid() + " is still there " + KILL_DEADLINE.toSeconds()
                             + " s after it was killed",
-                    "check whether it hangs on its storage; its guest may still execute");
+                    "check whether it hangs on its storage; its guest may still be running");
         }
     }
 

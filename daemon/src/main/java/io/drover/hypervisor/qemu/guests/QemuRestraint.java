@@ -83,7 +83,7 @@ public final class QemuRestraint implements Restraint {
     private static HypervisorException unknown(VmId vm, Throwable cause) {
         return new HypervisorException(
                 Kind.UNREACHABLE,
-                "QEMU of VM '" + vm + "' does not say whether it executes: " + cause,
+                "QEMU of VM '" + vm + "' does not report whether it is running: " + cause,
                 "check whether its process hangs on its storage",
                 cause);
     }

@@ -216,6 +216,6 @@ final class DiskMirrors {
                 HypervisorException.Kind.FAILED,
                 "cannot copy '" + move.original().path() + "' to '"
                         + move.copy().path() + "': " + why,
-                "check the room and the health of the storage there");
+                "check the free space and the health of the storage there");
     }
 }

@@ -94,10 +94,10 @@ public final class QemuMigration implements LiveMigration {
         String what = "receive VM '" + vm.id() + "'";
         Optional<RunState> now = guest.observe();
         if (now.isPresent()) {
-            throw GuestExecution.refused("receive", guest, now.get(), "stop or forget the copy that is here");
+            throw GuestExecution.refused("receive", guest, now.get(), "stop or remove the copy that is here");
         }
         if (guest.folder().isSaved()) {
-            throw QemuFailure.refused(what, "it is SAVED here", "restore it, or forget its saved memory");
+            throw QemuFailure.refused(what, "it is SAVED here", "restore it, or discard its saved state");
         }
         memoryCheck.accept(vm);
         List<Integer> disks = DiskTransfer.moving(vm, plan);
@@ -148,7 +148,7 @@ public final class QemuMigration implements LiveMigration {
         if (host.abilities().corruptsRunning(vm)) {
             objections.add(new Objection(
                     "UNSUPPORTED",
-                    "it stands still for the whole copy, because this QEMU would corrupt its basic machine otherwise",
+                    "it is paused for the whole copy, because this QEMU would corrupt its basic machine otherwise",
                     "stop it, remove it and add it again, which gives it a current machine",
                     Severity.WARNING));
         }

@@ -126,7 +126,7 @@ public final class QemuStorage {
     LocalDiskMove localMove(QemuGuest guest, StoragePlan plan, Duration timeout, StorageListener listener) {
         RunState now = GuestExecution.present(guest, "move the disks of");
         if (now.state() != GuestState.RUNNING || now.isMigrationActive()) {
-            throw GuestExecution.refused("move the disks of", guest, now, "move those of a guest that runs");
+            throw GuestExecution.refused("move the disks of", guest, now, "start the VM before you move its disks");
         }
         concludeEarlierMoves(guest);
         VmSpec spec = guest.specWithSizes();

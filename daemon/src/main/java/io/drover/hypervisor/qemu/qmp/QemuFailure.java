@@ -37,7 +37,7 @@ public final class QemuFailure {
         if (text.contains("Cannot allocate memory") || text.contains("cannot set up guest memory")) {
             return new HypervisorException(Kind.OUT_OF_MEMORY, message, "free memory on this host or choose another");
         }
-        return new HypervisorException(Kind.FAILED, message, "see the text of QEMU");
+        return new HypervisorException(Kind.FAILED, message, "see QEMU's error message");
     }
 
     /** Creates the error for an action that the guest's state does not allow. */
@@ -59,7 +59,8 @@ public final class QemuFailure {
         return new HypervisorException(
                 Kind.STORAGE_UNREACHABLE,
                 "cannot " + what + ": " + cause,
-                "check that the folder has room and that the agent may write there (ReadWritePaths= under systemd)",
+                "check that the folder has free space and that the agent may write there"
+                        + " (ReadWritePaths= under systemd)",
                 cause);
     }
 }

@@ -48,11 +48,11 @@ public record RunState(String runState, String migration, boolean lateActivation
             Set.of("setup", "active", "cancelling", BEFORE_SWITCH_OVER, "device", "wait-unplug", "postcopy-active");
     private static final Map<String, String> MESSAGES = Map.of(
             DISK_ERROR,
-            "held because its disk failed",
+            "paused because its disk failed",
             "internal-error",
-            "held because QEMU cannot go on",
+            "paused because of an internal error in QEMU",
             "guest-panicked",
-            "held because its system has crashed",
+            "paused because its system has crashed",
             "shutdown",
             "its system has shut down",
             "suspended",

@@ -53,7 +53,7 @@ class FailoverDuringMigrationTest extends FailoverFixture {
         cluster.put(noted(cluster.vm("vm1")));
         cluster.round();
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Assigned(HV2));
-        assertThat(cluster.told()).contains("vm1 has no owner: hv1 is gone and hv2 holds nothing of it");
+        assertThat(cluster.told()).contains("vm1 has no owner: hv1 is gone and hv2 has no copy of it");
     }
 
     @Test

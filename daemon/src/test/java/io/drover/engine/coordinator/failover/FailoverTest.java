@@ -205,7 +205,7 @@ class FailoverTest extends FailoverFixture {
                 .isEqualTo(new VmStates.Condition(
                         VmState.OFF,
                         Cause.HOST_DOWN,
-                        "hv3 is down; automatic action is disarmed, so it is given to no other node",
+                        "hv3 is down; automatic failover is suspended, so it is not assigned to another node",
                         true));
     }
 

@@ -36,7 +36,7 @@ class QuarantineTest {
         leave(cluster, "hv4", 1);
         assertThat(state(cluster, "hv4")).isEqualTo(NodeState.QUARANTINED);
         assertThat(cluster.told())
-                .contains("hv4 is quarantined for 120 minutes: it was lost 3 times within 60 minutes (limit: 3);"
+                .contains("hv4 is quarantined for 120 minutes: it failed 3 times within 60 minutes (limit: 3);"
                         + " 'drover node clear-quarantine hv4' ends it");
         ClusterView view = cluster.view();
         assertThat(NodeStates.closed(view.nodes().get(new NodeId("hv4")), view).orElseThrow())
@@ -52,7 +52,7 @@ class QuarantineTest {
         cluster.ticks(8);
         assertThat(cluster.operations().values())
                 .anyMatch(operation -> operation.kind() == OperationKind.EVACUATE
-                        && operation.reason().equals("it is quarantined, since it was lost too often"));
+                        && operation.reason().equals("it is quarantined, because it failed too often"));
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo("hv4");
         assertThat(cluster.vm("vm1").generation()).isEqualTo(2);
     }
@@ -65,7 +65,7 @@ class QuarantineTest {
         assertThat(state(cluster, "hv4")).isEqualTo(NodeState.QUARANTINED);
         cluster.until(() -> state(cluster, "hv4") == NodeState.UP, Duration.ofHours(1));
         assertThat(cluster.node("hv4").departures()).isEmpty();
-        assertThat(cluster.told()).contains("hv4 is out of quarantine: its time is over");
+        assertThat(cluster.told()).contains("hv4 is out of quarantine: the quarantine period has ended");
     }
 
     @Test

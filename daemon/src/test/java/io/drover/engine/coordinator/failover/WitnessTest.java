@@ -32,7 +32,7 @@ class WitnessTest {
 
         assertThat(drain.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(drain.what()).isEqualTo("node 'hv3' is not drained");
-        assertThat(drain.why()).isEqualTo("it is a witness: it runs no VMs, and is given none");
+        assertThat(drain.why()).isEqualTo("it is a witness, which runs no VMs");
         assertThat(evacuation.why()).isEqualTo(drain.why());
     }
 
@@ -46,6 +46,6 @@ class WitnessTest {
         cluster.until(() -> NodeStates.isGone(cluster.node("hv2")), Duration.ofMinutes(1));
 
         assertThat(cluster.refused(Requests.drain("hv1")).why())
-                .isEqualTo("it is the last node that is up: nothing could take its VMs");
+                .isEqualTo("it is the last node that is up: no other host could take its VMs");
     }
 }

@@ -44,7 +44,7 @@ class GuestResetsTest extends HealthFixture {
         }
         assertThat(problems())
                 .hasSize(3)
-                .allMatch(problem -> problem.endsWith("other guests have stopped at the same time"));
+                .allMatch(problem -> problem.endsWith("other guests have stopped responding at the same time"));
     }
 
     @Test
@@ -54,7 +54,7 @@ class GuestResetsTest extends HealthFixture {
         cluster.ticks(60);
 
         assertThat(due()).isEmpty();
-        assertThat(problems()).singleElement().asString().endsWith("it has used up its restarts");
+        assertThat(problems()).singleElement().asString().endsWith("it has reached its restart limit");
     }
 
     @Test

@@ -63,7 +63,9 @@ class LadderTest extends HealthFixture {
         cluster.ticks(60);
 
         assertThat(cluster.operations()).isEmpty();
-        assertThat(problems()).hasSize(3).allMatch(problem -> problem.contains("most hosts show the same"));
+        assertThat(problems())
+                .hasSize(3)
+                .allMatch(problem -> problem.contains("the same health check fails on most hosts"));
     }
 
     @Test

@@ -43,7 +43,7 @@ class ValidationTest extends HealthFixture {
 
         set("placement.preempt", "true");
 
-        assertThat(failover("small").why()).contains("its room may go to big");
+        assertThat(failover("small").why()).contains("the capacity that it needs may go to big");
     }
 
     @Test

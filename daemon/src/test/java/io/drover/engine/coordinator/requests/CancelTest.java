@@ -50,7 +50,7 @@ class CancelTest {
         Operation ended = cluster.end(move);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(ended.message()).isEqualTo("cancelled with 0 of 1 done");
-        assertThat(ended.steps().get(0).message()).isEqualTo("cancelled; it runs on");
+        assertThat(ended.steps().get(0).message()).isEqualTo("cancelled; the VM keeps running");
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
     }
 
@@ -76,7 +76,7 @@ class CancelTest {
         Operation ended = cluster.end(drain);
         assertThat(ended.state()).isEqualTo(OperationState.CANCELLED);
         assertThat(ended.message()).isEqualTo("cancelled with 0 of 3 done");
-        assertThat(cluster.step(drain, "vm3").message()).isEqualTo("not begun");
+        assertThat(cluster.step(drain, "vm3").message()).isEqualTo("not started");
         assertThat(cluster.vms().values())
                 .allMatch(vm -> cluster.nodeOf(vm.id().value()).equals("hv1"));
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.PAUSED);
@@ -95,7 +95,7 @@ class CancelTest {
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.CANCELLED);
         assertThat(cluster.step(drain, "vm1").message())
-                .isEqualTo("hv1 is out of contact, so it is unknown whether the VM is still moving");
+                .isEqualTo("hv1 is unresponsive, so it is unknown whether the VM is still moving");
     }
 
     @Test

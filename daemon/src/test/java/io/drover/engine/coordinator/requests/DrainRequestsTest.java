@@ -38,7 +38,7 @@ class DrainRequestsTest {
         assertThat(plan.moves().stream().map(move -> move.vm() + " to " + move.target()))
                 .containsExactly("vm2 to hv3", "vm1 to hv2", "vm3 to hv3");
         assertThat(plan.blocked().stream().map(blocked -> blocked.vm().orElseThrow() + ": " + blocked.why()))
-                .containsExactly("vm5: it cannot move live");
+                .containsExactly("vm5: it cannot be live migrated");
         assertThat(cluster.operations()).isEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
         assertThat(cluster.round()).isEmpty();
@@ -130,7 +130,7 @@ class DrainRequestsTest {
         var problem = cluster.refused(Requests.drain("hv1"));
 
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
-        assertThat(problem.why()).isEqualTo("it is the last node that is up: nothing could take its VMs");
+        assertThat(problem.why()).isEqualTo("it is the last node that is up: no other host could take its VMs");
         assertThat(problem.remedies()).isNotEmpty();
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
     }
@@ -153,7 +153,7 @@ class DrainRequestsTest {
         assertThat(NodeStates.of(cluster.view().nodes().get(cluster.host("hv1").id()), cluster.view()))
                 .isEqualTo(NodeState.ISOLATED);
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
-        assertThat(problem.why()).isEqualTo("it is out of contact, so its VMs cannot be moved live");
+        assertThat(problem.why()).isEqualTo("it is unresponsive, so its VMs cannot be live migrated");
     }
 
     @Test
@@ -164,7 +164,7 @@ class DrainRequestsTest {
         var problem = cluster.refused(Requests.drain("hv1"));
 
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
-        assertThat(problem.why()).isEqualTo("operation " + drain + " drains it already");
+        assertThat(problem.why()).isEqualTo("operation " + drain + " is already draining it");
         assertThat(problem.remedies()).containsExactly("drover op watch " + drain);
     }
 

@@ -27,7 +27,7 @@ class FencingRequestsTest {
                 ClusterModel.of(3).device("hv3").running("vm1", "hv3", 4).ticks(2);
         cluster.ask(Requests.fence("hv3"));
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.FENCING);
-        assertThat(cluster.told()).contains("hv3 is being fenced: asked for by admin: maintenance");
+        assertThat(cluster.told()).contains("hv3 is being fenced: requested by admin: maintenance");
         cluster.round();
         assertThat(cluster.shot()).containsExactly(new NodeId("hv3"));
         cluster.until(() -> !cluster.nodeOf("vm1").equals("hv3"), TIMEOUT);
@@ -101,7 +101,7 @@ class FencingRequestsTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(10);
         assertThat(cluster.refused(Requests.confirmDead("hv3", false)).why())
-                .contains("hears too few voters to check whether the node renews its lease: 1 of 3, 2 needed");
+                .contains("can reach too few voters to check whether the node renews its lease: 1 of 3, 2 needed");
         cluster.ask(Requests.confirmDead("hv3", true));
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.FENCED);
     }
@@ -155,11 +155,11 @@ class FencingRequestsTest {
         cluster.host("hv6", 16).ticks(2);
         assertThat(cluster.refused(Requests.addVoter("hv6")).why())
                 .isEqualTo("5 nodes are configured to vote already, which is the limit");
-        assertThat(cluster.refused(Requests.addVoter("hv1")).why()).isEqualTo("it is one");
+        assertThat(cluster.refused(Requests.addVoter("hv1")).why()).isEqualTo("it is already a voter");
         cluster.ask(Requests.removeVoter("hv5", false));
         cluster.host("hv6").inContact(false);
         cluster.ticks(6);
-        assertThat(cluster.refused(Requests.addVoter("hv6")).why()).contains("does not report");
+        assertThat(cluster.refused(Requests.addVoter("hv6")).why()).contains("it is unresponsive");
     }
 
     @Test

@@ -101,7 +101,7 @@ class MachinesTest {
                 .isEmpty();
         assertThat(cluster.refused(add(vm("b").machine(MachineSpec.of("", "EPYC", "", "", List.of()))))
                         .why())
-                .startsWith("no node reports QEMU");
+                .startsWith("no node runs QEMU");
     }
 
     @Test

@@ -104,7 +104,7 @@ class MaintenanceOrdersTest {
                 .withRunner(""));
 
         assertThat(problems()).containsExactly("maintenance_failed/hv1");
-        assertThat(cluster.refused(start(Requests.ADMIN)).why()).contains("hv1 has failed");
+        assertThat(cluster.refused(start(Requests.ADMIN)).why()).contains("hv1 failed");
 
         cluster.ask(new Request.Resume(Requests.ADMIN, HV1, FailbackMode.NONE));
         cluster.ticks(2).ask(new Request.ResumeMaintenance(Requests.ADMIN, false));
@@ -124,7 +124,7 @@ class MaintenanceOrdersTest {
         assertThat(problems()).isEmpty();
         assertThat(cluster.refused(new Request.ResumeMaintenance(Requests.ADMIN, false))
                         .why())
-                .contains("belongs to a terminal");
+                .contains("is orchestrated by a terminal");
 
         cluster.skip(Duration.ofSeconds(15)).ticks(2);
         assertThat(problems()).containsExactly("maintenance_stopped/");

@@ -181,7 +181,7 @@ class MissedUpdatesTest {
         assertThat(Advice.of(cluster.view())).anyMatch(line -> line.contains(warning));
 
         passHours(1);
-        String cause = "another run is planned for 2030-01-31";
+        String cause = "another rolling update is planned for 2030-01-31";
         assertThat(cluster.refused(MaintenanceOrders.ofWindow(cluster.view()).orElseThrow())
                         .why())
                 .contains(cause);

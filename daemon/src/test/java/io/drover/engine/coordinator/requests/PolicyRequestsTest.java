@@ -66,7 +66,7 @@ class PolicyRequestsTest {
         assertThat(cluster.refused(Requests.migrateTo("vm2", "hv2")).why())
                 .isEqualTo("hv2: is not among its possible owners");
         RequestError live = cluster.refused(Requests.migrateTo("vm3", "hv2"));
-        assertThat(live.why()).isEqualTo("it cannot move live");
+        assertThat(live.why()).isEqualTo("it cannot be live migrated");
         assertThat(live.remedies())
                 .containsExactly("move it with --type restart: it is stopped, and started on the other node");
         assertThat(cluster.operations()).isEmpty();
@@ -136,9 +136,11 @@ class PolicyRequestsTest {
         assertThat(cluster.operations()).isEmpty();
         VmStates.Condition condition = VmStates.of(cluster.vm("vm2"), cluster.view());
         assertThat(condition.waits()).isTrue();
-        assertThat(condition.message()).isEqualTo("waiting for an operator: the cluster is disarmed (network work)");
+        assertThat(condition.message())
+                .isEqualTo("waiting for an operator: automatic failover is suspended (network work)");
         assertThat(cluster.told())
-                .containsExactly("cluster is disarmed: automatic fencing, starts and moves are off (network work)");
+                .containsExactly(
+                        "cluster has automatic failover suspended: automatic fencing, starts and moves are off (network work)");
         // What an operator asks for is done.
         cluster.end(cluster.begin(Requests.start("vm3")));
         assertThat(cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2"))).state())
@@ -160,17 +162,18 @@ class PolicyRequestsTest {
         assertThat(cluster.settings().failover().armed()).isTrue();
         assertThat(cluster.settings().failover().armedAgainAt()).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("cluster is armed again: the disarm period has ended");
+        assertThat(cluster.told()).contains("cluster has automatic failover resumed: the suspension has expired");
     }
 
     @Test
     void armingWhatIsArmedAndDisarmingForNoTimeAreRefused() {
         ClusterModel cluster = ClusterModel.of(1);
 
-        assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why()).isEqualTo("the cluster is armed already");
+        assertThat(cluster.refused(new Request.Arm(Requests.ADMIN)).why())
+                .isEqualTo("automatic failover is already enabled");
         assertThat(cluster.refused(new Request.Disarm(Requests.ADMIN, Optional.of(Duration.ZERO)))
                         .why())
-                .isEqualTo("for: it is no time at all (expected: more than 0s)");
+                .isEqualTo("for: the duration is too short (expected: more than 0s)");
     }
 
     @Test

@@ -41,7 +41,7 @@ class ProtectionLevelsTest {
 
         for (Request request : List.of(Requests.stop("db"), Requests.start("db"), Requests.migrate("db"))) {
             RequestError problem = cluster.refused(request);
-            assertThat(problem.why()).isEqualTo("it is only watched");
+            assertThat(problem.why()).isEqualTo("it is only monitored");
             assertThat(problem.remedies()).containsExactly("drover vm set db care=moved");
         }
     }
@@ -64,7 +64,7 @@ class ProtectionLevelsTest {
         cluster.running(only(ProtectionLevel.MOVED, "gpu").withTraits(pinned), "hv1");
 
         assertThat(cluster.refused(Requests.set("gpu", "care", "protected")).why())
-                .isEqualTo("it can only be moved, because it has a device of its host (DDA)");
+                .isEqualTo("its protection level can only be 'moved', because it has a device of its host (DDA)");
     }
 
     @Test
@@ -104,7 +104,7 @@ class ProtectionLevelsTest {
 
         assertThat(drain.state()).isEqualTo(OperationState.FAILED);
         assertThat(drain.message())
-                .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only watched)");
+                .isEqualTo("1 of 3 moved; left: stranger (it is not in the cluster), db (it is only monitored)");
 
         Request again = new Request.Drain(
                 Requests.ADMIN,

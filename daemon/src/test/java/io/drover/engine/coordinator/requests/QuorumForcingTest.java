@@ -156,7 +156,7 @@ class QuorumForcingTest extends FailoverFixture {
         cluster.host("hv3").powerOff();
         cluster.host("hv4").inContact(false);
 
-        assertWaits(cluster.ticks(30), "hv4 has been silent for only ");
+        assertWaits(cluster.ticks(30), "hv4 has been unresponsive for only ");
     }
 
     @Test
@@ -187,7 +187,7 @@ class QuorumForcingTest extends FailoverFixture {
     void itWaitsUntilANewCoordinatorCouldHaveHeardFromEveryNode() {
         ClusterModel cluster = withoutMajority(30).newCoordinator().ticks(1);
 
-        assertWaits(cluster, "the coordinator is new");
+        assertWaits(cluster, "the coordinator was just elected");
         assertThat(cluster.ticks(30).ask(force())).isInstanceOf(Verdict.Accepted.class);
     }
 

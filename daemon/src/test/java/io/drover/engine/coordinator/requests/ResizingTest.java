@@ -79,7 +79,7 @@ class ResizingTest {
                         Optional.empty(),
                         ClusterSettings.UNSTORED,
                         HostAbilities.UNKNOWN))
-                .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its definition recorded"));
+                .contains(new Duty.Store(pending.withSpec(vm.spec()), "has its configuration recorded"));
     }
 
     @Test

@@ -46,15 +46,15 @@ class UpgradesTest {
         cluster.host("hv2").knowsLevel(FeatureLevel.FIRST);
         isInUse();
 
-        assertThat(cluster.refused(COMMIT).why()).isEqualTo("node hv2 knows only feature level 1");
+        assertThat(cluster.refused(COMMIT).why()).isEqualTo("node hv2 supports only cluster functional level 1");
     }
 
     @Test
     void olderGuardBlocksTheCommit() {
-        cluster.host("hv2").closedFor("has a guard of another version than its agent");
+        cluster.host("hv2").closedFor("has a watchdog process whose version differs from the agent's");
         isInUse();
 
-        assertThat(cluster.refused(COMMIT).why()).startsWith("node hv2 has a guard");
+        assertThat(cluster.refused(COMMIT).why()).startsWith("node hv2 has a watchdog process");
     }
 
     @Test

@@ -67,7 +67,8 @@ class VmAdditionsTest {
         cluster.hear();
 
         assertThat(cluster.refused(add("vm1", DesiredState.RUNNING)).why())
-                .isEqualTo("it may run on node hv3, which has not read yet that it was taken out of the cluster");
+                .isEqualTo(
+                        "it may run on node hv3, which has not yet learned that the VM was removed from the cluster");
 
         cluster.host("hv3").mayStart("vm1", false);
         cluster.hear();
@@ -83,8 +84,8 @@ class VmAdditionsTest {
 
         assertThat(problem.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(problem.why())
-                .isEqualTo(
-                        "it may run on node hv3, which ran it outside the cluster when it was last heard; only clustered VMs are sure to stop on a lost host");
+                .isEqualTo("it may run on node hv3, which ran it outside the cluster when it was last reachable;"
+                        + " self-fencing stops only highly available VMs");
         assertThat(problem.remedies()).anyMatch(remedy -> remedy.contains("--confirmed-off --reason"));
     }
 
@@ -234,7 +235,7 @@ class VmAdditionsTest {
         cluster.host("hv3").guest("vm1", GuestState.PAUSED, 4).lease().restart(1);
         cluster.hear();
         assertThat(cluster.refused(Requests.remove("vm1")).why())
-                .isEqualTo("node hv3 holds it until it has its lease again");
+                .isEqualTo("node hv3 keeps it paused or saved until the node regains its lease");
 
         cluster.host("hv3").lease().renew();
         cluster.hear();
@@ -289,7 +290,7 @@ class VmAdditionsTest {
         assertThat(AwaitedReports.listings(cluster.view(), List.of(request), new NodeId("hv1")))
                 .isEmpty();
         assertThat(cluster.refused(request).why())
-                .isEqualTo("node hv3 runs it, and has not said yet that its lease holds it");
+                .isEqualTo("node hv3 runs it, and has not yet confirmed that its lease covers the VM");
 
         cluster.host("hv3").listed("vm1", true);
         cluster.hear();

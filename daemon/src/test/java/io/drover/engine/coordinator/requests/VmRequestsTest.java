@@ -37,8 +37,8 @@ class VmRequestsTest {
 
         assertThat(cluster.host("hv3").guest("vm3")).contains(GuestState.RUNNING);
         assertThat(cluster.told())
-                .contains(
-                        "vm3 is added and given to hv3 (chosen from 3 eligible hosts, with 64 GiB free): maintenance");
+                .contains("vm3 is added and assigned to hv3 (chosen from 3 eligible hosts, with 64 GiB free):"
+                        + " maintenance");
     }
 
     @Test
@@ -242,7 +242,7 @@ class VmRequestsTest {
         assertThat(cluster.refused(Requests.migrate("off")).why())
                 .isEqualTo("it does not run, so there is nothing to move");
         assertThat(cluster.refused(Requests.migrateTo("vm1", "hv1")).why()).isEqualTo("it is on hv1 already");
-        assertThat(cluster.refused(Requests.migrate("fixed")).why()).isEqualTo("it cannot move live");
+        assertThat(cluster.refused(Requests.migrate("fixed")).why()).isEqualTo("it cannot be live migrated");
         assertThat(cluster.refused(Requests.migrate("paused")).why()).isEqualTo("hv1 does not report it running");
         assertThat(cluster.refused(Requests.migrate("big")).why())
                 .isEqualTo("hv1: has 58 GiB of memory free, 60 GiB needed; "

@@ -62,7 +62,7 @@ class AffinityInMigrationsTest extends AffinityRulesFixture {
         Operation ended = cluster.end(cluster.begin(Requests.drain("hv1")));
 
         assertThat(ended.message())
-                .contains("vm1 (waiting for its group: it belongs with vm2, which cannot move live)");
+                .contains("vm1 (waiting for its group: a rule keeps it with vm2, which cannot be live migrated)");
         assertThat(nodesOf(cluster, "vm1", "vm2")).containsExactly("hv1");
         cluster.ask(Requests.resume("hv1", io.drover.model.settings.FailbackMode.NONE));
         assertThat(cluster.end(cluster.begin(Requests.forcedDrain("hv1"))).state())

@@ -40,7 +40,7 @@ class BalanceTest extends AffinityRulesFixture {
         assertThat(cluster.operations()).isEmpty();
 
         OperationId id = cluster.begin(BALANCE);
-        assertThat(cluster.refused(BALANCE).remedies()).containsExactly("wait for its end: drover op watch " + id);
+        assertThat(cluster.refused(BALANCE).remedies()).containsExactly("wait for it to finish: drover op watch " + id);
         cluster.ticks(2).newCoordinator();
 
         assertThat(cluster.end(id).message()).isEqualTo("6 of 6 moved");
@@ -52,7 +52,7 @@ class BalanceTest extends AffinityRulesFixture {
                         Verdict.Planned.class,
                         again -> assertThat(again.plan().notes())
                                 .containsExactly(
-                                        "the nodes that take VMs use 28 % to 28 % of their memory; a difference of up to 10 points is not worth a move"));
+                                        "the nodes that take VMs use 28 % to 28 % of their memory; a difference of up to 10 percentage points is not worth a move"));
     }
 
     @Test
@@ -103,7 +103,7 @@ class BalanceTest extends AffinityRulesFixture {
 
         assertThat(plan.moves()).extracting(move -> move.vm().value()).containsExactly("free");
         assertThat(plan.blocked()).isEmpty();
-        assertThat(plan.notes().get(0)).endsWith("bound by owners, rules or the spare room");
+        assertThat(plan.notes().get(0)).endsWith("limited by placement constraints or spare capacity");
     }
 
     @Test

@@ -324,8 +324,7 @@ class DrainTest {
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.FAILED);
         assertThat(cluster.step(drain, "vm2").message())
-                .isEqualTo("the deadline passed; hv1 is out of contact, so it is unknown whether the VM is still"
-                        + " moving");
+                .isEqualTo("the deadline passed; hv1 is unresponsive, so it is unknown whether the VM is still moving");
         cluster.host("hv1").inContact(true);
         cluster.until(() -> cluster.vm("vm2").phase() instanceof Phase.Placed, Duration.ofSeconds(60));
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");

@@ -55,10 +55,11 @@ class EvacuationTest {
 
         assertThat(ended.state()).isEqualTo(OperationState.COMPLETED);
         assertThat(ended.actor()).isEqualTo(Operation.SELF);
-        String why = "probe disk is " + level.name().toLowerCase(Locale.ROOT) + ": disk is at 99 %";
+        String why = "health check disk is " + level.name().toLowerCase(Locale.ROOT) + ": disk is at 99 %";
         assertThat(ended.reason()).isEqualTo(why);
         assertThat(cluster.told())
-                .contains("hv1 is evacuating its 2 VMs" + (level == HealthLevel.FATAL ? " by restarts: " : ": ") + why);
+                .contains("hv1 is evacuating its 2 VMs"
+                        + (level == HealthLevel.FATAL ? " by restarting them elsewhere: " : ": ") + why);
         assertThat(cluster.reasons().get(0).severity()).isEqualTo(Severity.WARNING);
         assertThat(List.of("vm1", "vm2")).noneMatch(vm -> cluster.nodeOf(vm).equals("hv1"));
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
@@ -127,7 +128,7 @@ class EvacuationTest {
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message())
                 .startsWith("2 of 4 moved; left: ")
-                .contains("fixed (it cannot move live)")
+                .contains("fixed (it cannot be live migrated)")
                 .contains("large (waiting for capacity: hv2: has ");
         assertThat(cluster.nodeOf("large")).isEqualTo("hv1");
         assertThat(cluster.host("hv1").guest("large")).contains(GuestState.RUNNING);
@@ -197,7 +198,7 @@ class EvacuationTest {
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.tick();
         assertThat(cluster.refused(Requests.migrate("vm1")).why())
-                .isEqualTo("hv1: is unhealthy: probe disk: disk is at 99 %");
+                .isEqualTo("hv1: is unhealthy: health check disk: disk is at 99 %");
 
         cluster.host("hv1").health(HealthLevel.HEALTHY);
         cluster.tick();
@@ -270,7 +271,7 @@ class EvacuationTest {
         cluster.host("hv1").inContact(false);
         cluster.ticks(7);
 
-        assertThat(cluster.refused(Requests.evacuate("hv1")).why()).isEqualTo("it is out of contact");
+        assertThat(cluster.refused(Requests.evacuate("hv1")).why()).isEqualTo("it is unresponsive");
         assertThat(cluster.refused(Requests.evacuate("hv9")).kind()).isEqualTo(ErrorKind.USAGE);
     }
 

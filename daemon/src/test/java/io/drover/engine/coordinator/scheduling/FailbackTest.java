@@ -31,7 +31,7 @@ class FailbackTest extends AffinityRulesFixture {
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
         assertThat(cluster.movesBegun()).isEqualTo(1);
-        assertThat(cluster.told()).contains("vm1 is to move to hv1: it prefers that node to hv3");
+        assertThat(cluster.told()).contains("vm1 will move to hv1: it prefers that node to hv3");
     }
 
     @Test

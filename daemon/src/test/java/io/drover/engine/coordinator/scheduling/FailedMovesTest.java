@@ -223,7 +223,7 @@ class FailedMovesTest {
         assertThat(step.message())
                 .isEqualTo(
                         "the hypervisors should have ended it after 1800 s but have not; the VM stays on hv1 until they do");
-        assertThat(step.remedy()).startsWith("see what the hypervisor of hv1 is busy with");
+        assertThat(step.remedy()).startsWith("check the hypervisor of hv1; Drover does nothing else");
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).message())
                 .isEqualTo("to hv2: " + step.message() + "; drover op show " + move);
 
@@ -293,7 +293,7 @@ class FailedMovesTest {
 
         Operation ended = cluster.end(cluster.begin(Requests.drain("hv1")));
 
-        assertThat(ended.message()).isEqualTo("1 of 2 moved; left: vm2 (it cannot move live)");
+        assertThat(ended.message()).isEqualTo("1 of 2 moved; left: vm2 (it cannot be live migrated)");
         assertThat(cluster.step(ended.id(), "vm2").remedy()).startsWith("drain with --force");
         assertThat(cluster.nodeOf("vm2")).isEqualTo("hv1");
         assertThat(cluster.vm("vm2").stopRequest()).isEmpty();

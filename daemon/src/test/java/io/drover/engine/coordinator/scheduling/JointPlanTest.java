@@ -50,7 +50,7 @@ class JointPlanTest extends AffinityRulesFixture {
 
         OperationId drain = cluster.begin(Requests.drain("hv3"));
         assertThat(cluster.ticks(5).step(drain, "wide").message())
-                .isEqualTo("waiting for capacity: other VMs are moving to make room on hv1");
+                .isEqualTo("waiting for capacity: other VMs are moving to free capacity on hv1");
         cluster.newCoordinator();
 
         assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);

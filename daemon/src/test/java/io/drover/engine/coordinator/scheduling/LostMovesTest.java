@@ -42,7 +42,8 @@ class LostMovesTest {
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message())
-                .isEqualTo("it was lost on its way from hv1 to hv2 and restarts from its disks: neither host has it");
+                .isEqualTo("it was lost during its migration from hv1 to hv2 and restarts from its disks: neither"
+                        + " host has it");
         OperationStep step = ended.steps().get(0);
         assertThat(step.attempts()).isEqualTo(1);
         assertThat(step.remedy()).isEqualTo("look at the target");
@@ -57,8 +58,8 @@ class LostMovesTest {
 
         assertThat(ended.state()).isEqualTo(OperationState.FAILED);
         assertThat(ended.message())
-                .isEqualTo("1 of 2 moved; left: vm1 (it was lost on its way from hv1 to hv2 and restarts from its"
-                        + " disks: neither host has it)");
+                .isEqualTo("1 of 2 moved; left: vm1 (it was lost during its migration from hv1 to hv2 and restarts"
+                        + " from its disks: neither host has it)");
         assertThat(cluster.node("hv1").drainStatus()).isEqualTo(DrainStatus.FAILED);
         isOnlyStartedAgain(cluster, "vm1", "hv1");
     }

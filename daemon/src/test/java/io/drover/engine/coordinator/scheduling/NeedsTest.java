@@ -37,7 +37,7 @@ class NeedsTest {
                 Arguments.of(
                         vm(),
                         HostAbilities.UNKNOWN.withShares(Map.of("\\\\fs\\vms", ShareReach.MISSING)),
-                        "does not reach"),
+                        "cannot reach"),
                 Arguments.of(vm(), HostAbilities.UNKNOWN.withCopies(Set.of(new VmId("db"))), "has a replica"));
     }
 
@@ -104,7 +104,7 @@ class NeedsTest {
         cluster.host("hv2").offers(without(PROCESSOR));
         cluster.running(vm(PROCESSOR), "hv1").ticks(2);
 
-        assertThat(cluster.refused(Requests.migrateTo("db", "hv2")).why()).contains("has no processors of AMD");
+        assertThat(cluster.refused(Requests.migrateTo("db", "hv2")).why()).contains("lacks the AMD");
 
         cluster.host("hv1").powerOff();
         assertThat(cluster.ticks(15).nodeOf("db")).isEqualTo("hv2");

@@ -111,7 +111,8 @@ class PowerTest {
                         .distinct())
                 .containsExactly("hv1", "hv2");
         assertThat(cluster.told())
-                .contains("vm1 is given up after 16 failures (8 on hv1, 8 on hv2), the last: its disk is missing");
+                .contains("vm1 is no longer restarted after 16 failures (8 on hv1, 8 on hv2), the last: its disk"
+                        + " is missing");
         cluster.ticks(30);
         assertThat(cluster.vm("vm1").phase()).isInstanceOf(Phase.Stopped.class);
 
@@ -169,7 +170,7 @@ class PowerTest {
         cluster.end(cluster.begin(Requests.start("vm1")));
 
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv2");
-        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (where it was last): maintenance");
+        assertThat(cluster.told()).contains("vm1 is started as requested on hv2 (its last host): maintenance");
     }
 
     @Test
@@ -238,7 +239,8 @@ class PowerTest {
         assertThat(moving.kind()).isEqualTo(ErrorKind.REFUSED);
         assertThat(moving.what()).isEqualTo("VM 'vm2' is not stopped");
         assertThat(moving.why()).isEqualTo("it is moving from hv1 to hv2");
-        assertThat(moving.remedies()).containsExactly("wait for its end, or cancel it with 'drover vm cancel vm2'");
+        assertThat(moving.remedies())
+                .containsExactly("wait for the move to finish, or cancel it with 'drover vm cancel vm2'");
     }
 
     @Test
@@ -285,7 +287,7 @@ class PowerTest {
         cluster.ticks(3);
 
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Placed(new NodeId("hv3"), 1));
-        assertThat(cluster.told()).contains("vm1 is given to hv3 (it runs there already)");
+        assertThat(cluster.told()).contains("vm1 is assigned to hv3 (it runs there already)");
     }
 
     @Test
@@ -337,7 +339,7 @@ class PowerTest {
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo(owner);
         assertThat(cluster.host(cluster.nodeOf("vm1")).guest("vm1")).contains(GuestState.RUNNING);
         assertThat(cluster.told())
-                .contains("vm1 is given to hv2 instead of hv1, which is out of contact and had not begun to start it");
+                .contains("vm1 is assigned to hv2 instead of hv1, which is unresponsive and had not begun to start it");
     }
 
     @Test

@@ -70,7 +70,8 @@ class RelocationTest {
         assertThat(cluster.vm("vm1").failed()).isTrue();
         assertThat(VmStates.of(cluster.vm("vm1"), cluster.view()).state()).isEqualTo(VmState.FAILED);
         assertThat(cluster.told())
-                .contains("vm1 is given up after 4 failures (2 on hv1, 2 on hv2), the last: its disk is missing");
+                .contains("vm1 is no longer restarted after 4 failures (2 on hv1, 2 on hv2), the last: its disk is"
+                        + " missing");
         cluster.ticks(300);
         assertThat(cluster.vm("vm1").failures()).hasSize(4);
     }
@@ -155,8 +156,7 @@ class RelocationTest {
 
         VmStates.Condition condition = VmStates.of(cluster.vm("vm1"), cluster.view());
         assertThat(condition.waits()).isTrue();
-        assertThat(condition.message())
-                .isEqualTo("waiting for an operator: its priority says that it is not started by itself");
+        assertThat(condition.message()).isEqualTo("waiting for an operator: its priority disables automatic starts");
         cluster.end(cluster.begin(Requests.start("vm1")));
         assertThat(runs(cluster, "vm1")).isTrue();
     }

@@ -71,8 +71,8 @@ class ResumeTest {
         Verdict.Accepted first = (Verdict.Accepted) cluster.ask(Requests.resume("hv1", FailbackMode.POLICY));
 
         assertThat(first.plan().notes())
-                .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return;"
-                        + " to bring back what the drain took: drover node resume hv1 --failback immediate");
+                .containsExactly("not returning: vm2, because by default only VMs that prefer hv1 return; to bring back"
+                        + " the drained VMs: drover node resume hv1 --failback immediate");
         cluster.end(first.operation().orElseThrow());
         assertThat(cluster.refused(Requests.resume("hv1", FailbackMode.POLICY)).remedies())
                 .isEqualTo(first.plan().notes());

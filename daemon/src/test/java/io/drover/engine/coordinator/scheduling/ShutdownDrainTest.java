@@ -238,7 +238,7 @@ class ShutdownDrainTest {
 
         assertThat(cluster.node("hv1").mode()).isEqualTo(NodeMode.ACTIVE);
         assertThat(cluster.nodeOf("vm1")).isEqualTo("hv1");
-        assertThat(cluster.told()).contains("hv1 does not shut down after all");
+        assertThat(cluster.told()).contains("hv1 is no longer shutting down");
     }
 
     @Test

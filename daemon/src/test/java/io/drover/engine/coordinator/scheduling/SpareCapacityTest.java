@@ -43,8 +43,8 @@ class SpareCapacityTest extends AffinityRulesFixture {
         with(cluster, PlacementPolicy.DEFAULTS.withSpareHosts(1)).ticks(2);
 
         assertThat(cluster.refused(Requests.start("c")).why())
-                .isEqualTo(
-                        "placement.spareHosts is 1, and with it, a failure of hv1 would leave 40 GiB without room: a");
+                .isEqualTo("placement.spareHosts is 1, and with this VM, a failure of hv1 would leave 40 GiB"
+                        + " without capacity: a");
         assertThat(cluster.refused(Requests.add(Specs.of("d", 30), DesiredState.RUNNING))
                         .remedies())
                 .contains("drover capacity");

@@ -133,7 +133,7 @@ class StorageStepsTest {
         Request restart =
                 new Request.MigrateVm(Requests.ADMIN, new VmId("vm1"), Optional.empty(), MoveKind.RESTART, PLAN);
 
-        assertThat(cluster().refused(restart).why()).isEqualTo("files move only while it runs");
+        assertThat(cluster().refused(restart).why()).isEqualTo("storage migration requires a running VM");
     }
 
     @Test

@@ -69,7 +69,7 @@ class UnclaimedVmsTest {
         cluster.ticks(1);
         assertThat(cluster.vm("vm1").phase()).isEqualTo(new Phase.Placed(SILENT, 1));
         assertThat(cluster.told())
-                .contains("vm1 is given to hv3 instead of hv1, which has had no slot for it for 60 s");
+                .contains("vm1 is assigned to hv3 instead of hv1, which has had no free start slot for it for 60 s");
     }
 
     @Test

@@ -162,6 +162,6 @@ class ExplanationTest extends AffinityRulesFixture {
                 new NodeView(node.record(), node.live(), Optional.of(new NodeView.Heard(report, cluster.now()))),
                 cluster.view());
 
-        assertThat(remedy).contains("wait until hv1 has a lease; it needs most voters: drover quorum show");
+        assertThat(remedy).contains("wait until hv1 has a lease; that requires quorum: drover quorum show");
     }
 }

@@ -311,12 +311,12 @@ class FaultKindsTest extends AffinityRulesFixture {
                 .running("big2", "hv2", 40)
                 .ticks(2);
         assertThat(StatusResponses.of(cluster.view(), key -> Optional.empty()).getAdviceList())
-                .noneMatch(advice -> advice.contains("spare room"));
+                .noneMatch(advice -> advice.contains("spare capacity"));
 
         cluster.end(cluster.begin(Requests.drain("hv3")));
 
         assertThat(StatusResponses.of(cluster.view(), key -> Optional.empty()).getAdviceList())
-                .anyMatch(advice -> advice.contains("the spare room is in use"));
+                .anyMatch(advice -> advice.contains("the spare capacity is in use"));
         assertThat(faults()).doesNotContain("no_spare_room/");
     }
 

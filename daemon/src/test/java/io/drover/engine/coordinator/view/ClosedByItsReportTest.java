@@ -21,7 +21,7 @@ class ClosedByItsReportTest {
     @Test
     void nodeIsGivenNoVmsAndKeepsThoseThatItHas() {
         ClusterModel cluster = cluster();
-        cluster.host("hv1").closedFor("has no guard");
+        cluster.host("hv1").closedFor("has no watchdog process");
         cluster.ticks(1);
 
         cluster.end(cluster.begin(Requests.drain("hv2")));
@@ -37,13 +37,14 @@ class ClosedByItsReportTest {
     void operatorsAreTold() {
         ClusterModel cluster = cluster();
         assertThat(status(cluster).getProblemsList()).isEmpty();
-        cluster.host("hv1").closedFor("has no guard");
+        cluster.host("hv1").closedFor("has no watchdog process");
         cluster.ticks(1);
 
         GetStatusResponse status = status(cluster);
 
-        assertThat(status.getProblemsList()).containsExactly("node hv1 is up: has no guard, so it is given no VMs");
-        assertThat(status.getNodes(0).getClosedForList()).containsExactly("has no guard");
+        assertThat(status.getProblemsList())
+                .containsExactly("node hv1 is up: has no watchdog process, so it accepts no VMs");
+        assertThat(status.getNodes(0).getClosedForList()).containsExactly("has no watchdog process");
         assertThat(status.getNodes(1).getClosedForList()).isEmpty();
     }
 
@@ -55,12 +56,13 @@ class ClosedByItsReportTest {
     void drainSaysWhyNobodyTakesTheVmsAndGoesOnOnceSomebodyDoes() {
         ClusterModel cluster = cluster();
         OperationId drain = cluster.begin(Requests.drain("hv2"));
-        cluster.host("hv1").closedFor("has no guard", "needs long to let go of its guests");
-        cluster.host("hv3").closedFor("has no guard");
+        cluster.host("hv1").closedFor("has no watchdog process", "needs long to let go of its guests");
+        cluster.host("hv3").closedFor("has no watchdog process");
         cluster.ticks(2);
 
         assertThat(cluster.step(drain, "vm2").message())
-                .contains("hv1: has no guard, and needs long to let go of its guests; hv3: has no guard");
+                .contains(
+                        "hv1: has no watchdog process, and needs long to let go of its guests; hv3: has no watchdog process");
         cluster.host("hv3").closedFor();
 
         assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);

@@ -109,15 +109,15 @@ class NodeStatesTest {
         "4, FENCING, ACTIVE, true,  1s,     1h, ISOLATED, is being fenced",
         "4, CLEAR,   ACTIVE, false, 5s,     1h, UP,       ",
         "4, CLEAR,   PAUSED, true,  1s,     1h, PAUSED,   is paused",
-        "4, CLEAR,   ACTIVE, true,  5.001s, 1h, ISOLATED, is out of contact",
-        "4, CLEAR,   PAUSED, true,  6s,     1h, ISOLATED, is out of contact",
-        "4, CLEAR,   ACTIVE, false, never,  1h, ISOLATED, is out of contact",
+        "4, CLEAR,   ACTIVE, true,  5.001s, 1h, ISOLATED, is unresponsive",
+        "4, CLEAR,   PAUSED, true,  6s,     1h, ISOLATED, is unresponsive",
+        "4, CLEAR,   ACTIVE, false, never,  1h, ISOLATED, is unresponsive",
         "4, CLEAR,   ACTIVE, true,  never,  3.499s, JOINING, is joining",
         "4, CLEAR,   PAUSED, true,  never,  1s, JOINING,  is joining",
         "4, CLEAR,   ACTIVE, true,  old 1s, 1s, JOINING,  is joining",
-        "4, CLEAR,   ACTIVE, true,  old 1s, 1h, ISOLATED, is out of contact",
-        "4, CLEAR,   ACTIVE, false, never,  1s, ISOLATED, is out of contact",
-        "4, CLEAR,   ACTIVE, true,  never,  5s, ISOLATED, is out of contact",
+        "4, CLEAR,   ACTIVE, true,  old 1s, 1h, ISOLATED, is unresponsive",
+        "4, CLEAR,   ACTIVE, false, never,  1s, ISOLATED, is unresponsive",
+        "4, CLEAR,   ACTIVE, true,  never,  5s, ISOLATED, is unresponsive",
         "4, CLEAR,   ACTIVE, true,  1s,     1s, UP,       ",
     })
     void stateFollowsFromRecordSessionAndReports(
@@ -150,7 +150,7 @@ class NodeStatesTest {
         ClusterView view = view(node, Duration.ofHours(1));
 
         assertThat(NodeStates.of(node, view)).isEqualTo(NodeState.UP);
-        assertThat(NodeStates.closed(node, view)).contains("is unhealthy: probe disk: cannot be written");
+        assertThat(NodeStates.closed(node, view)).contains("is unhealthy: health check disk: cannot be written");
     }
 
     @Test
@@ -242,8 +242,7 @@ class NodeStatesTest {
 
         cluster.host("hv1").inContact(false);
         cluster.ticks(10);
-        assertThat(why.get())
-                .startsWith("is out of contact and cannot be asked to move its VMs, but renewed its lease");
+        assertThat(why.get()).startsWith("is unresponsive and cannot be asked to move its VMs, but renewed its lease");
 
         cluster.put(cluster.node("hv1").stopping(cluster.now().plusSeconds(30)));
         assertThat(why.get()).isEqualTo("has no agent after a clean stop: the cluster waits 30 s more");

@@ -38,8 +38,8 @@ class SuspicionTest {
 
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.FENCING);
         assertThat(cluster.told())
-                .contains("hv3 is suspected and being fenced: no report for 3.0 s and no renewal seen by hv1, hv2"
-                        + " for 3.0 s");
+                .contains("hv3 is unresponsive and is being fenced: no report for 3.0 s and no renewal seen by"
+                        + " hv1, hv2 for 3.0 s");
         assertThat(state(cluster, "hv3")).isEqualTo(NodeState.ISOLATED);
     }
 
@@ -63,7 +63,7 @@ class SuspicionTest {
         cluster.ticks(60);
         assertThat(fencing(cluster, "hv2")).isEqualTo(FencingState.CLEAR);
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.CLEAR);
-        assertThat(Suspicion.hindrance(cluster.view()).orElseThrow()).contains("hears 1 of 3 voters (needed: 2)");
+        assertThat(Suspicion.hindrance(cluster.view()).orElseThrow()).contains("can reach 1 of 3 voters (needed: 2)");
     }
 
     @Test
@@ -85,7 +85,7 @@ class SuspicionTest {
         cluster.host("hv3").powerOff();
         cluster.ticks(30);
         assertThat(fencing(cluster, "hv3")).isEqualTo(FencingState.CLEAR);
-        assertThat(Suspicion.hindrance(cluster.view())).contains("automatic action is disarmed (planned work)");
+        assertThat(Suspicion.hindrance(cluster.view())).contains("automatic failover is suspended (planned work)");
 
         cluster.settings(settings);
         cluster.ticks(1);
@@ -139,7 +139,8 @@ class SuspicionTest {
         cluster.host("hv3").cut(true);
         cluster.ticks(3);
         ClusterView view = cluster.view();
-        assertThat(NodeStates.closed(view.nodes().get(new NodeId("hv3")), view)).contains("is suspected to be dead");
+        assertThat(NodeStates.closed(view.nodes().get(new NodeId("hv3")), view))
+                .contains("is suspected to have failed");
     }
 
     @Test
@@ -169,7 +170,7 @@ class SuspicionTest {
 
         collector.wasCutOff(view.now().minusMillis(6999));
         assertThat(Suspicion.hindrance(collector.seen(view)))
-                .contains("the coordinator was just cut off itself, and gives the others 7.0 s to return");
+                .contains("the coordinator was isolated a moment ago, and gives the other nodes 7.0 s to reconnect");
 
         collector.wasCutOff(view.now().minusSeconds(7));
         assertThat(Suspicion.hindrance(collector.seen(view))).isEmpty();

@@ -155,7 +155,7 @@ class QemuRestraintTest {
 
         assertThatThrownBy(() -> executes())
                 .hasCauseInstanceOf(HypervisorException.class)
-                .hasMessageContaining("does not say whether it executes");
+                .hasMessageContaining("does not report whether it is running");
         assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
         guard.kill(VM);
 

@@ -124,7 +124,7 @@ class QemuStorageOutageTest {
         connect();
         // A new agent asks for the sizes of the disks, which blocks QEMU's main thread in the kernel.
         assertThat(status().message()).contains("does not answer");
-        assertThatThrownBy(this::executes).hasMessageContaining("does not say whether it executes");
+        assertThatThrownBy(this::executes).hasMessageContaining("does not report whether it is running");
 
         guard.hold(VM);
 

@@ -70,7 +70,7 @@ public final class AutoMoves {
         steps.forEach(step -> round.plan(step.vm(), target));
         round.put(
                 operation,
-                Reason.of(Severity.INFO, event, first, "is to move to " + target + with(moves) + ": " + why)
+                Reason.of(Severity.INFO, event, first, "will move to " + target + with(moves) + ": " + why)
                         .in(operation.id()));
     }
 

@@ -136,11 +136,13 @@ public final class BalancePlanner {
 
     private static String verdict(Balancer balancer, int moves) {
         if (balancer.isEven()) {
-            return "a difference of up to " + Math.round(Balancer.TOLERANCE * 100) + " points is not worth a move";
+            return "a difference of up to " + Math.round(Balancer.TOLERANCE * 100)
+                    + " percentage points is not worth a move";
         }
         return moves == Balancer.MOVES_MAX
                 ? "for more than " + moves + " moves, balance again"
-                : "the other VMs would not narrow that, cannot move live now, or are bound by owners, rules or the spare room";
+                : "the other VMs would not improve the balance, cannot be live migrated now, or are"
+                        + " limited by placement constraints or spare capacity";
     }
 
     /** Returns the steps of a plan, each with its target. */

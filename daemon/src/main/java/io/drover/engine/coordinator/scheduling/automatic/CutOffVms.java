@@ -57,7 +57,7 @@ public final class CutOffVms {
                                         Severity.INFO,
                                         EventKind.EVACUATION,
                                         operation.vm().orElseThrow(),
-                                        "stays: it no longer stands still for its storage")
+                                        "stays on its host: it is no longer Paused-Critical")
                                 .in(operation.id())));
         List<VmRecord> due = new ArrayList<>();
         view.findings().health().cutOffSince().forEach((vm, since) -> {
@@ -170,7 +170,7 @@ public final class CutOffVms {
                                     Severity.WARNING,
                                     EventKind.EVACUATION,
                                     vm.id(),
-                                    "is to restart on " + chosen.target() + ": " + why)
+                                    "will restart on " + chosen.target() + ": " + why)
                             .in(operation.id()));
         }
     }

@@ -117,7 +117,8 @@ public final class Evacuations {
                                 Severity.WARNING,
                                 EventKind.EVACUATION_BEGUN,
                                 node,
-                                "is evacuating its " + count + (restarts ? " VMs by restarts: " : " VMs: ") + why)
+                                "is evacuating its " + count
+                                        + (restarts ? " VMs by restarting them elsewhere: " : " VMs: ") + why)
                         .in(evacuation.id()));
     }
 
@@ -208,7 +209,7 @@ public final class Evacuations {
                 HostHealth.worst(node, view)
                         .filter(signal -> HostHealth.isCritical(node, view))
                         .map(HostHealth::text);
-            case QUARANTINED -> Optional.of("it is quarantined, since it was lost too often");
+            case QUARANTINED -> Optional.of("it is quarantined, because it failed too often");
             case ISOLATED -> isolation(node, view);
             case JOINING, DOWN -> Optional.empty();
         };

@@ -13,7 +13,7 @@ import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Set;
 
-/** Says whether a VM or its group wants to go to a more preferred owner. */
+/** Decides whether a VM or its group should fail back to a more preferred owner. */
 final class FailbackPolicy {
     private FailbackPolicy() {}
 

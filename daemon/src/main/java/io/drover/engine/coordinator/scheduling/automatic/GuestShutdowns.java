@@ -42,7 +42,7 @@ public final class GuestShutdowns {
                             Severity.INFO,
                             EventKind.VM,
                             vm.id(),
-                            "went down with " + shutdown.node() + ", and is to run again"));
+                            "went down with " + shutdown.node() + ", and will be restarted"));
         }
     }
 

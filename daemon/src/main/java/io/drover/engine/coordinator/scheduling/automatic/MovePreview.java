@@ -76,7 +76,7 @@ public final class MovePreview {
             }
         }
         if (operation.emptiesNode()) {
-            change(operation.node().orElseThrow(), host -> host.closedFor("is being emptied"));
+            change(operation.node().orElseThrow(), host -> host.closedFor("is being evacuated"));
             JointPlan.of(round, hosts, operation).ifPresent(this::follow);
         }
         // A VM without a place in a joint plan must not take another's.

@@ -208,7 +208,7 @@ final class Preemptions {
 
     private static void shutDown(Round round, VmId name, VmId beneficiary) {
         VmRecord vm = round.vm(name).orElseThrow();
-        String why = beneficiary + " has a higher priority and needs its room";
+        String why = beneficiary + " has a higher priority and needs the capacity";
         Operation operation = Operation.begun(
                         round.nextOperation(),
                         OperationKind.STOP,
@@ -226,7 +226,7 @@ final class Preemptions {
                                 Severity.WARNING,
                                 EventKind.VM_PREEMPTED,
                                 name,
-                                "is shut down until there is room again: " + why)
+                                "is shut down until there is capacity again: " + why)
                         .in(operation.id()));
     }
 

@@ -208,7 +208,7 @@ public final class RuleRepair {
 
     private static List<Host> full(List<Host> hosts, Set<NodeId> spared) {
         return hosts.stream()
-                .map(host -> spared.contains(host.id()) ? host.closedFor("has the spare room") : host)
+                .map(host -> spared.contains(host.id()) ? host.closedFor("is reserved as spare capacity") : host)
                 .toList();
     }
 

@@ -141,6 +141,6 @@ public final class ShutdownDrain {
     private static void stays(Round round, NodeRecord node) {
         round.put(
                 node.withMode(NodeMode.ACTIVE, node.drainStatus(), node.drainOperation(), "", ""),
-                Reason.of(Severity.INFO, EventKind.NODE, node.id(), "does not shut down after all"));
+                Reason.of(Severity.INFO, EventKind.NODE, node.id(), "is no longer shutting down"));
     }
 }

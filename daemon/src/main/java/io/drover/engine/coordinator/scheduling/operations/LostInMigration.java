@@ -22,7 +22,7 @@ public final class LostInMigration {
     /** How long after its restart the VM is excluded from automatic live migration. */
     public static final Duration REMEMBERED = Duration.ofHours(24);
 
-    private static final String REMEDY = "see what both hosts log about it before it is moved again";
+    private static final String REMEDY = "check the logs of both hosts before you move the VM again";
 
     private LostInMigration() {}
 
@@ -31,7 +31,7 @@ public final class LostInMigration {
             Round round, Operation operation, OperationStep step, VmRecord vm, MigrationResult ended) {
         Optional<NodeId> owner =
                 vm.phase() instanceof Phase.Placed placed ? Optional.of(placed.owner()) : Optional.empty();
-        String text = "it was lost on its way from " + ended.source() + " to " + ended.target()
+        String text = "it was lost during its migration from " + ended.source() + " to " + ended.target()
                 + " and restarts from its disks: " + ended.reason();
         String remedy = ended.remedy().isEmpty() ? REMEDY : ended.remedy();
         if (Retries.mayRestart(round, operation, step)) {

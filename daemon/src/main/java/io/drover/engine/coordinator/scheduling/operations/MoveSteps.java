@@ -139,7 +139,8 @@ public final class MoveSteps {
         if (operation.emptiesNode() && !operation.cancelRequested()) {
             return Retries.again(round, operation, step, "cancelled by an operator", "drain the node again", true);
         }
-        return step.ended(StepState.CANCELLED, round.view().now(), "cancelled; it runs on", "", Optional.empty());
+        return step.ended(
+                StepState.CANCELLED, round.view().now(), "cancelled; the VM keeps running", "", Optional.empty());
     }
 
     /** Starts the waiting steps that can start, and records what the others are waiting for. */

@@ -20,7 +20,7 @@ final class OperationResults {
     private static final int LONGEST = 2_000;
 
     /** The remedy for a missed deadline. */
-    static final String LONGER_DEADLINE = "ask again, with a longer deadline";
+    static final String LONGER_DEADLINE = "repeat the request with a longer deadline";
 
     private OperationResults() {}
 

@@ -194,7 +194,7 @@ public final class Operations {
     private static Operation cancelWaiting(Round round, Operation operation) {
         return operation.mapSteps(step -> {
             if (step.state() == StepState.WAITING) {
-                return step.ended(StepState.CANCELLED, round.view().now(), "not begun", "", Optional.empty());
+                return step.ended(StepState.CANCELLED, round.view().now(), "not started", "", Optional.empty());
             }
             return cancelled(round, step, StepState.CANCELLED, "");
         });
@@ -214,7 +214,7 @@ public final class Operations {
         if (silent.isEmpty()) {
             return step.cancelling();
         }
-        String text = silent.get() + " is out of contact, so it is unknown whether the VM is still moving";
+        String text = silent.get() + " is unresponsive, so it is unknown whether the VM is still moving";
         return step.cancelling()
                 .ended(
                         end,

@@ -34,8 +34,8 @@ public final class OverdueMoves {
         return step.saying(
                 "the hypervisors should have ended it after " + limit.toSeconds() + " s but have not; the VM stays on "
                         + migrating.source() + " until they do",
-                "see what the hypervisor of " + migrating.source() + " is busy with; nothing else is done with the VM"
-                        + " before this move has ended");
+                "check the hypervisor of " + migrating.source()
+                        + "; Drover does nothing else with the VM until this move has ended");
     }
 
     /** Returns the message of the step for a VM's current migration. */

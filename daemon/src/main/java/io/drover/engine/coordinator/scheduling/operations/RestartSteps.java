@@ -49,8 +49,7 @@ public final class RestartSteps {
                 .flatMap(node -> LostDisks.of(vm.spec(), node))
                 .filter(LostDisks::standsStill);
         if (isForStorage(operation) && lost.isEmpty()) {
-            return step.ended(
-                    StepState.CANCELLED, view.now(), "it no longer stands still for its storage", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, view.now(), "it is no longer Paused-Critical", "", Optional.empty());
         }
         MovePlanner.Decision decision = MovePlanner.next(round, operation, step, vm, owner);
         if (!(decision instanceof MovePlanner.Target chosen)) {
@@ -132,7 +131,7 @@ public final class RestartSteps {
                     vm,
                     owner,
                     StepState.FAILED,
-                    "no other node can hold it: " + blocked.obstacle().why());
+                    "no other node can run it: " + blocked.obstacle().why());
         }
         return round.holdUp(operation, step, blocked.obstacle());
     }
@@ -155,7 +154,7 @@ public final class RestartSteps {
                 end,
                 round.view().now(),
                 "it is shut down: " + why,
-                "it starts again once a node can hold it",
+                "it starts again once a node can run it",
                 Optional.empty());
     }
 
@@ -196,7 +195,7 @@ public final class RestartSteps {
             return step.ended(StepState.DONE, now, how, "", Optional.empty());
         }
         if (operation.cancelRequested()) {
-            return step.ended(StepState.CANCELLED, now, "cancelled; it runs on", "", Optional.empty());
+            return step.ended(StepState.CANCELLED, now, "cancelled; the VM keeps running", "", Optional.empty());
         }
         // The request was not stored, the save failed, or an operator restarted the VM here.
         String what = step.kind() == MoveKind.QUICK ? "it was not saved" : "it was not stopped";

@@ -46,7 +46,7 @@ public final class Remedies {
                                 : "take " + id + " back into service: drover node resume " + id;
                     case QUARANTINED -> "end the quarantine: drover node clear-quarantine " + id;
                     case DOWN, ISOLATED -> "start the agent of " + id + ", or repair its host or network";
-                    case JOINING -> "wait until " + id + " has a lease; it needs most voters: drover quorum show";
+                    case JOINING -> "wait until " + id + " has a lease; that requires quorum: drover quorum show";
                     case UP -> "repair " + id + ": drover node show " + id;
                 });
     }

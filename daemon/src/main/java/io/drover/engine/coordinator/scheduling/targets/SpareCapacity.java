@@ -24,10 +24,7 @@ import java.util.Set;
 import java.util.function.Function;
 import java.util.function.Predicate;
 
-/**
- * Finds out for how many host failures the cluster has room, and guards the room that {@code placement.spareHosts}
- * keeps.
- */
+/** Computes how many host failures the cluster has capacity for, and enforces {@code placement.spareHosts}. */
 public final class SpareCapacity {
 
     /** Enough to try every single host of the largest cluster, in about a tenth of a second. See {@link WhatIf}. */
@@ -73,7 +70,7 @@ public final class SpareCapacity {
         round.put(vm.assignedTo(node));
         return shortage(round, List.of())
                 .map(loss -> "placement.spareHosts is "
-                        + view.settings().placement().spareHosts() + ", and with it, " + text(loss));
+                        + view.settings().placement().spareHosts() + ", and with this VM, " + text(loss));
     }
 
     /** Returns the chosen node if a start there leaves the spare room alone, else the best that does, else the chosen. */
@@ -83,7 +80,7 @@ public final class SpareCapacity {
                 Choice.Chosen::target,
                 chosen -> objection(round.view(), vm, chosen.target()).isEmpty(),
                 barred -> Destinations.toStart(round, vm, barred, Optional.empty()) instanceof Choice.Chosen other
-                        ? Optional.of(new Choice.Chosen(other.target(), "it leaves the spare room alone"))
+                        ? Optional.of(new Choice.Chosen(other.target(), "it preserves the spare capacity"))
                         : Optional.empty());
     }
 
@@ -148,7 +145,7 @@ public final class SpareCapacity {
 
     private static String text(FailureImpact loss) {
         return "a failure of " + Summaries.names(loss.nodes()) + " would leave " + ByteCount.text(loss.homelessMemory())
-                + " without room: "
+                + " without capacity: "
                 + Summaries.names(loss.homeless().stream().map(VmSpec::id).toList());
     }
 

@@ -16,7 +16,7 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 
-/** Says whether a VM that is off is to be started, wherever that may be. */
+/** Decides whether a VM that is off should be started. It does not choose the host. */
 public final class StartPolicy {
     private StartPolicy() {}
 
@@ -56,7 +56,7 @@ public final class StartPolicy {
                             : "; if it runs nowhere: drover vm start " + vm.id().argument()));
         }
         return vm.spec().isWatched()
-                ? Optional.of("waiting for somebody to start it: it is only watched")
+                ? Optional.of("waiting for a manual start: it is only monitored")
                 : Optional.empty();
     }
 

@@ -84,7 +84,7 @@ public final class Starts {
                                         vm.id(),
                                         vm.has(OutsideAct.Kind.TAKEN_AWAY)
                                                 ? OutsideAct.followed("moved to", node)
-                                                : "is given to " + node + " (it runs there already)")));
+                                                : "is assigned to " + node + " (it runs there already)")));
             }
         }
     }
@@ -107,7 +107,7 @@ public final class Starts {
                                 Severity.ERROR,
                                 EventKind.VM_GIVEN_UP,
                                 vm.id(),
-                                "is given up after " + FailureHistory.history(vm, round.view()))));
+                                "is no longer restarted after " + FailureHistory.history(vm, round.view()))));
     }
 
     private static Reason operationOn(Round round, VmRecord vm, Reason reason) {
@@ -136,8 +136,7 @@ public final class Starts {
         if (behind.isPresent()) {
             // The owner recorded the VM as off. Either its last report is older, or someone started the VM manually.
             return new Answer.Waits(
-                    Cause.WHEREABOUTS_UNKNOWN,
-                    "waiting for " + behind.get() + ", which wrote that it is off, to report that too");
+                    Cause.WHEREABOUTS_UNKNOWN, "waiting for " + behind.get() + " to confirm that the VM is off");
         }
         if (vm.isBlockedByCopy()) {
             return new Answer.Waits(Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm));
@@ -160,12 +159,12 @@ public final class Starts {
         if (!asked && !round.isArmed()) {
             return new Answer.Waits(
                     Cause.DISARMED,
-                    "waiting for an operator: the cluster is disarmed"
+                    "waiting for an operator: automatic failover is suspended"
                             + because(round.view().settings().failover().disarmReason()));
         }
         if (!asked && vm.spec().priority() == Priority.NO_AUTO_START) {
             return new Answer.Waits(
-                    Cause.MANUAL_START, "waiting for an operator: its priority says that it is not started by itself");
+                    Cause.MANUAL_START, "waiting for an operator: its priority disables automatic starts");
         }
         return ShutdownRules.awaited(round, vm)
                 .<Answer>map(why -> new Answer.Waits(Cause.HOST_OUT_OF_SERVICE, why))
@@ -214,7 +213,7 @@ public final class Starts {
                             && Destinations.lastResort(round, vm, home).isEmpty()
                     ? new Answer.Waits(
                             Cause.HOST_OUT_OF_SERVICE,
-                            "waiting for its host, because it is not protected: " + nowhere.text()
+                            "waiting for its host, because it is not highly available: " + nowhere.text()
                                     + adviceWithoutHost(round, vm, home.get()))
                     : new Answer.Place(new Choice.Chosen(home.get(), "it is never restarted elsewhere"));
         }
@@ -282,7 +281,7 @@ public final class Starts {
                 Severity.INFO,
                 EventKind.VM_ASSIGNED,
                 vm.id(),
-                "is given to " + chosen.target() + " (" + chosen.why() + ")");
+                "is assigned to " + chosen.target() + " (" + chosen.why() + ")");
         VmRecord assigned = vm.assignedTo(chosen.target());
         boolean isBack = vm.drainedFrom().equals(Optional.of(chosen.target()));
         round.put(isBack ? assigned.withDrainedFrom(Optional.empty()) : assigned, operationOn(round, vm, reason));
@@ -320,7 +319,7 @@ public final class Starts {
                     vm,
                     owner,
                     barred,
-                    "has had no slot for it for " + FailoverPolicy.START_TIMEOUT.toSeconds() + " s");
+                    "has had no free start slot for it for " + FailoverPolicy.START_TIMEOUT.toSeconds() + " s");
         }
     }
 
@@ -351,7 +350,7 @@ public final class Starts {
                             Severity.INFO,
                             EventKind.VM_ASSIGNED,
                             vm.id(),
-                            "is given to " + chosen.target() + " instead of " + owner + ", which " + why));
+                            "is assigned to " + chosen.target() + " instead of " + owner + ", which " + why));
         }
     }
 
