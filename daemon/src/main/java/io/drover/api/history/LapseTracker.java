@@ -33,6 +33,7 @@ final class LapseTracker {
     private Instant confirmedAt;
     private String host = "";
     private boolean isFirst = true;
+    private boolean wasConfirmed;
 
     private record Open(Instant since, OutageCause cause, String host, boolean isPresumedDown) {}
 
@@ -110,7 +111,8 @@ final class LapseTracker {
         if (lapse.filter(open -> open.cause != OutageCause.UNSEEN).isPresent()) {
             close(at);
         } else if (!isOverdue(at)) {
-            close(confirmedAt);
+            // A short gap is uptime only between two confirmations.
+            close(wasConfirmed ? confirmedAt : at);
         } else if (lapse.isEmpty()) {
             lapse = Optional.of(unconfirmed());
         } else if (lapse.get().since.plus(UnseenTime.SHORT).isBefore(at)) {
@@ -121,6 +123,7 @@ final class LapseTracker {
             intent = Optional.empty();
         }
         confirmedAt = at;
+        wasConfirmed = true;
         host = by.value();
     }
 

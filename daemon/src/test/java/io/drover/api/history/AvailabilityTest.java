@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -30,12 +31,14 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneOffset;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -139,6 +142,20 @@ class AvailabilityTest {
         assertThat(of("web").getAll().getUnknown().getSeconds()).isZero();
         assertThat(of("db").getOutagesList()).isEmpty();
         assertThat(of("db").getAll().getShare()).isOne();
+    }
+
+    @Test
+    void timeBeforeTheFirstConfirmationIsNotUptime() {
+        List<Lapse> ended = new ArrayList<>();
+        Instant elected = cluster.now();
+        ClusterView confirming = cluster.view();
+        ClusterView withoutReports = confirming.with().nodes(new TreeMap<>()).build();
+        LapseTracker tracker = new LapseTracker(new VmId("web"), elected, false, ended::add);
+
+        tracker.poll(cluster.vm("web"), withoutReports, elected);
+        tracker.poll(cluster.vm("web"), confirming, elected.plusSeconds(4));
+
+        assertThat(ended).map(Lapse::getCause).containsExactly("unseen");
     }
 
     private void assertOneOutage(String vm, String cause, Duration length) {
