@@ -34,10 +34,10 @@ export const drover = (...args) =>
     ),
   );
 
-/** Starts three hosts with short leases, and returns the addresses of their pages. */
+/** Starts three hosts and returns the addresses of their web UIs. */
 export async function startCluster(...options) {
   const { pages } = await drover("local", "up", "--nodes=3", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
-  await drover("config", "set", "lease.duration=10s", "failover.suspectAfter=10s");
+  await drover("config", "set", "lease.blip=10s", "failover.suspectAfter=10s");
   return pages;
 }
 
@@ -91,7 +91,16 @@ export async function eventually(check) {
 export const button = (name) => page.getByRole("button", { name, exact: true });
 export const open = (name) => page.getByRole("link", { name, exact: true }).first().click();
 export const field = (label) => page.locator("dialog").getByLabel(label, { exact: true });
-export const shows = (selector, text) => page.locator(selector, { hasText: text }).first().waitFor();
+
+/** Waits for an element with this text. A failure reports the text that was there instead. */
+export async function shows(selector, text) {
+  try {
+    await page.locator(selector, { hasText: text }).first().waitFor();
+  } catch (cause) {
+    const found = await page.locator(selector).allInnerTexts();
+    throw new Error(`${selector} does not show ${text}, but ${JSON.stringify(found)}`, { cause });
+  }
+}
 
 export async function confirm(verb) {
   await page.locator("dialog").getByRole("button", { name: verb, exact: true }).click();
@@ -125,6 +134,23 @@ export async function flawsOn(screen, colorScheme, name) {
     flaws.push(...violations.map(({ id, nodes }) => `${id}: ${nodes[0].html}`));
   }
   return flaws.map((text) => `${name} at ${screen.width} px, ${colorScheme}: ${text}`);
+}
+
+/** Saves an image for the manual if SCREENSHOTS names a folder: the open dialog, or else the whole view. */
+export async function screenshot(name) {
+  if (!process.env.SCREENSHOTS) return;
+  const path = join(process.env.SCREENSHOTS, name + ".png");
+  const dialog = page.locator("dialog");
+  await page.mouse.move(0, 0);
+  if (await dialog.isVisible()) {
+    // On a smaller screen, parts of a dialog scroll.
+    await page.setViewportSize(WALL);
+    await dialog.screenshot({ path });
+    await page.setViewportSize(LAPTOP);
+  } else {
+    const { y } = await page.locator("footer").boundingBox();
+    await page.screenshot({ path, fullPage: true, clip: { x: 0, y: 0, width: LAPTOP.width, height: y } });
+  }
 }
 
 /** Adds the flaws of the present view to the complaints. */

@@ -1,4 +1,4 @@
-// A closed cluster of emulated Hyper-V hosts, whose first node asks a Samba domain controller. The tests run in order.
+// A secured cluster of emulated Hyper-V hosts, whose first node asks a Samba domain controller. The tests run in order.
 import assert from "node:assert/strict";
 import { spawn } from "node:child_process";
 import { once } from "node:events";
@@ -95,7 +95,7 @@ test("an administrator of the domain adds ten VMs at once, drains a host and log
   await page.locator("dialog tbody tr").nth(9).waitFor();
   await inspect("add-ten");
   await confirm("Add");
-  await shows("#verdict", "10 VMs protected");
+  await shows("#verdict", "10 VMs highly available");
   await open("Hosts");
   await button("Drain node2").click();
   await confirm("Drain");
@@ -106,7 +106,7 @@ test("an administrator of the domain adds ten VMs at once, drains a host and log
   await page.context().addCookies(cookies);
   assert.equal(await post("GetStatus", {}), 401);
   const own = (await drover("events", "--limit", "1000")).filter((event) => event.actor === "anna@corp.example");
-  assert.match(own.map((event) => event.text).join("\n"), /logs in to the page as administrator.*logs out of the page/s);
+  assert.match(own.map((event) => event.text).join("\n"), /logs in to the web UI as administrator.*logs out of the web UI/s);
 });
 
 test("a viewer can change nothing, and is thrown out on request", async () => {
@@ -162,14 +162,14 @@ test("another site gets nothing from a browser that is logged in", async (contex
   }
   await assert.rejects(page.evaluate((url) => fetch(url, { credentials: "include" }), origin + "/status.json"));
   await page.goto(origin + "/#settings");
-  await shows("[aria-labelledby=automatic] .badge", /^armed/);
+  await shows("[aria-labelledby=automatic] .badge", "enabled");
 });
 
-test("without a domain controller, the page says to use a link", async () => {
+test("without a domain controller, the web UI says to use a link", async () => {
   await logOut();
   await domain.stop();
   await logIn("anna");
-  await shows("#refusal", "no domain controller can be asked");
+  await shows("#refusal", "no domain controller is reachable");
 });
 
-test("the page is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));
+test("the web UI is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

@@ -55,10 +55,10 @@ after(cleanUp);
 beforeEach(() => page.keyboard.press("Escape"));
 
 test("it shows what the status says", async () => {
-  await shows(".contact", "Live from node3");
-  await shows("[aria-labelledby=votes]", "3 of 3 voters answer");
-  await shows("#verdict", "All is well. 6 VMs protected.");
-  await shows("#figures", "3 hosts in service · 6 VMs running");
+  await shows(".contact", "Connected to node3");
+  await shows("[aria-labelledby=votes]", "3 of 3 voters are reachable");
+  await shows("#verdict", "No problems. 6 VMs highly available.");
+  await shows("#figures", "3 nodes in service · 6 VMs running");
   await eventually(assertShowsStatus);
   await inspect("hosts");
 });
@@ -99,8 +99,8 @@ test("a host has a view of its own, with graphs", async () => {
 
 test("a refusal is shown instead of a button that works", async () => {
   await open("Settings");
-  await button("Change “Length of a lease”").click();
-  assert.equal(await field("New value").inputValue(), "10s");
+  await button("Change “Lease duration”").click();
+  assert.equal(await field("New value").inputValue(), "12s250ms");
   await shows("dialog .preview", "Change the value");
   await field("New value").fill("soon");
   await shows("dialog .refusal", "soon");
@@ -112,13 +112,13 @@ test("rules, racks and a start order are set, and a replacement is announced", a
   await open("Placement");
   for (const [kind, effect] of [
     ["Together", "together"],
-    ["Apart", "in place of"],
+    ["Separate", "in place of"],
   ]) {
     await button("Add a rule").click();
     await field("Name").fill("apart");
     await field("VMs").fill("vm2");
     await field("Add to VMs").selectOption("vm3");
-    await field("Keep them").selectOption(kind);
+    await field("Keep the VMs").selectOption(kind);
     await shows("dialog .preview", effect);
     await confirm("Add");
   }
@@ -154,18 +154,18 @@ test("the backup is one that restore reads", async () => {
   assert.deepEqual((await drover("restore", join(home, "page.backup"), "--yes")).effects, ["add rule apart"]);
 });
 
-test("the cluster is disarmed and armed", async () => {
-  await button("Disarm the cluster").click();
+test("automatic failover is suspended and resumed", async () => {
+  await button("Suspend automatic failover").click();
   await page.getByLabel("Reason").fill(MARKUP);
-  await confirm("Disarm");
-  await page.locator("#problems summary", { hasText: "The cluster is disarmed" }).click();
+  await confirm("Suspend");
+  await page.locator("#problems summary", { hasText: "Automatic failover is suspended" }).click();
   await shows("#problems p", MARKUP);
   await shows("#problems p", (await drover("status")).toDo[0]);
-  await shows("[aria-labelledby=automatic] .badge", "disarmed");
+  await shows("[aria-labelledby=automatic] .badge", "suspended");
   await inspect("settings");
   await page.locator("#problems").getByRole("button").click();
-  await confirm("Arm");
-  await shows("#verdict", "Nothing is wrong");
+  await confirm("Resume");
+  await shows("#verdict", "No problems");
 });
 
 test("VMs are sorted, filtered, explained, stopped and started", async () => {
@@ -188,7 +188,7 @@ test("VMs are sorted, filtered, explained, stopped and started", async () => {
   await shows("main", "restart completed");
   await drover("config", "set", "shutdownTimeout=");
   await button("Stop vm1").click();
-  await page.getByLabel("Turn it off").check();
+  await page.getByLabel("Turn off").check();
   await confirm("Stop");
   await shows(".title .badge", "off");
   await button("Start vm1").click();
@@ -221,11 +221,11 @@ test("a VM outside the cluster is shown, found and added", async () => {
   await shows("dialog .preview", "its guest is left as it is");
   await confirm("Remove");
   await open("Hosts");
-  await open("1 VM outside the cluster");
-  await shows("tbody tr", "its host");
+  await open("1 unclustered VM");
+  await shows("tbody tr", "host only");
   await inspect("discover");
   await button("Add vm2").click();
-  await page.locator("dialog").getByLabel("Care").selectOption("Moved");
+  await page.locator("dialog").getByLabel("Protection level").selectOption("Moved");
   await confirm("Add");
   await eventually(async () => {
     const { node, state, care, spec } = await drover("vm", "show", "vm2");
@@ -236,11 +236,11 @@ test("a VM outside the cluster is shown, found and added", async () => {
 
 test("the history lists a week's events, and its export has no formula", async () => {
   await open("History");
-  await page.getByLabel("Period").selectOption("The last week");
+  await page.getByLabel("Period").selectOption("Last 7 days");
   await shows(".axis", "7 days ago");
-  await shows("tbody", "is disarmed");
+  await shows("tbody", "has automatic failover suspended");
   await inspect("history");
-  await page.getByLabel("Search events").fill("DISARMED onerror");
+  await page.getByLabel("Search events").fill("SUSPENDED onerror");
   await eventually(async () => assert.equal(await page.locator("tbody tr").count(), 1));
   const text = await saved("Export as CSV");
   assert.match(text, /^\ufeff"Time","Level",/);
@@ -257,70 +257,68 @@ test("the uptime has the planned outage, also as a file", async () => {
   assert.match(await saved("Export months"), /"vm3","\d{4}-\d\d","100"/);
 });
 
-test("a maintenance run is shown, paused and cancelled", async () => {
+test("a rolling update is shown, paused and cancelled", async () => {
   const maintenance = { revision: 1, runner: "a test", pending: ["node2", "node3"], stage: "Waiting" };
   await page.request.post(new URL("/api/v1/SetMaintenance", page.url()).href, { data: { maintenance } });
   await open("Operations");
-  await button("Pause the maintenance run").click();
+  await button("Pause the rolling update").click();
   await confirm("Pause");
-  await shows("#night", "stops once the current host is back");
+  await shows("#rolling-update", "will pause after the current host");
   await inspect("maintenance");
-  await button("Cancel the maintenance run").click();
-  await shows("dialog .preview", "end the run without node2, node3");
+  await button("Cancel the rolling update").click();
+  await shows("dialog .preview", "end the rolling update without node2, node3");
   await confirm("Cancel");
   assert.deepEqual((await drover("maintenance", "status")).pending, []);
 });
 
-test("a night is begun on the page, and goes on without it", async () => {
-  await button("Start a maintenance run").click();
+test("a rolling update continues after the browser has left", async () => {
+  await button("Start a rolling update").click();
   await shows("dialog .refusal", "no update command is configured on node2");
   await page.keyboard.press("Escape");
   await allowUpdates("node2");
-  await button("Start a maintenance run").click();
+  await button("Start a rolling update").click();
   await field("Add to Hosts, in this order").selectOption("node2");
   await shows("dialog .preview", "updates node2");
-  await inspect("night");
+  await inspect("rolling-update");
   await confirm("Start");
   const address = page.url();
   await page.goto("about:blank");
   await eventually(async () => assert.deepEqual((await drover("maintenance", "status")).done, ["node2"]));
   await page.goto(address);
-  await shows("#night", "1 host updated");
-  await button("Set the window").click();
-  await field("How often").selectOption("2nd");
+  await shows("#rolling-update", "1 host updated");
+  await button("Set the maintenance window").click();
+  await field("Repeat").selectOption("2nd");
   await confirm("Set");
-  await shows("[aria-labelledby=maintenance]", /The next window opens .*2nd sat 02:00-06:00/s);
-  await inspect("morning");
+  await shows("[aria-labelledby=maintenance]", /The next maintenance window opens .*2nd sat 02:00-06:00/s);
+  await inspect("updated");
   await drover("config", "set", "maintenance.window=");
 });
 
 test("typed times are confirmed, and a past one is refused", async () => {
   await open("Operations");
-  await button("Start a maintenance run").click();
+  await button("Start a rolling update").click();
   await field("Add to Hosts, in this order").selectOption("node2");
-  await field("Begin at").fill("yesterday 2am");
+  await field("Start time").fill("yesterday 2am");
   await shows("dialog .refusal", "has passed");
-  await field("Begin at").fill("sat 10pm");
-  await field("Begin no host after").fill("4:00");
+  await field("Start time").fill("sat 10pm");
+  await field("End time").fill("4:00");
   await shows("dialog .preview", /from Sat.* 22:00 .*after Sun.* 04:00 /);
   await page.keyboard.press("Escape");
 });
 
 test("a Patch Tuesday window is set and edited", async () => {
   const form = () =>
-    Promise.all(
-      ["Day", "How often", "Days later", "Begin at", "Begin no host after", "Time zone"].map((label) => field(label).inputValue()),
-    );
+    Promise.all(["Day", "Repeat", "Offset in days", "Start time", "End time", "Time zone"].map((label) => field(label).inputValue()));
   const { node } = (await drover("status")).vms.find((vm) => vm.name === "vm3");
   await drover("vm", "set", "vm3", "possibleOwners=" + node);
   await open("Operations");
-  await button("Set the window").click();
+  await button("Set the maintenance window").click();
   await field("Day").selectOption("Tuesday");
-  await field("How often").selectOption("2nd");
-  await field("Days later").selectOption("4");
+  await field("Repeat").selectOption("2nd");
+  await field("Offset in days").selectOption("4");
   await field("Time zone").selectOption("Europe/Berlin");
-  await field("Begin at").fill("01:00");
-  await field("Begin no host after").fill("05:00");
+  await field("Start time").fill("01:00");
+  await field("End time").fill("05:00");
   await shows("dialog .preview", /for 4h on (Sat \d{4}-\d\d-1[2-8] 01:00 CES?T.*){3}/);
   await shows("dialog .preview", `${node} could not be drained now: vm3 would stay`);
   await confirm("Set");
@@ -328,9 +326,9 @@ test("a Patch Tuesday window is set and edited", async () => {
   await shows("#advice p", "The maintenance window will pass unused");
   await inspect("advice");
 
-  await button("Set the window").click();
+  await button("Set the maintenance window").click();
   assert.deepEqual(await form(), ["tue", "2nd", "4", "01:00", "05:00", "Europe/Berlin"]);
-  await field("Days later").selectOption("5");
+  await field("Offset in days").selectOption("5");
   await shows("dialog .preview", /no longer uses the window 2nd tue\+4.*on Sun /s);
   await inspect("window");
   await confirm("Set");
@@ -338,15 +336,15 @@ test("a Patch Tuesday window is set and edited", async () => {
 
   await drover("config", "set", "maintenance.window=Last Sunday 2:00 - 4:30 CET");
   await shows("[aria-labelledby=maintenance]", "Last Sunday");
-  await button("Set the window").click();
+  await button("Set the maintenance window").click();
   assert.deepEqual(await form(), ["sun", "last", "0", "02:00", "04:30", "CET"]);
   await page.keyboard.press("Escape");
 
   await drover("config", "set", "maintenance.window=Mondays and Wednesdays 11pm-24:00 W. Europe Standard Time");
   await shows("[aria-labelledby=maintenance]", "mon,wed");
-  await button("Set the window").click();
+  await button("Set the maintenance window").click();
   assert.deepEqual(await form(), ["mon,wed", "", "0", "23:00", "00:00", "Europe/Berlin"]);
-  await field("How often").selectOption("Never");
+  await field("Repeat").selectOption("Never");
   await confirm("Set");
   await drover("vm", "set", "vm3", "possibleOwners=");
 });
@@ -363,19 +361,19 @@ test("a host that a run did not update is a problem until it is dismissed", asyn
   await inspect("missed");
   await button("Dismiss the missed update of node3").click();
   await confirm("Dismiss");
-  await shows("[aria-label='Last update of each host'] tr", /node3.*not on record.*dismissed/s);
+  await shows("[aria-label='Last update of each host'] tr", /node3.*no update recorded.*dismissed/s);
   assert.doesNotMatch((await drover("status")).problems.join(), /not updated/);
 });
 
 test("it goes on with another agent when its own dies", async () => {
   await open("Hosts");
   await button("Resume node1").click();
-  await field("Bring its VMs back").selectOption("Now");
+  await field("Failback").selectOption("Fail VMs back now");
   await confirm("Resume");
   await shows(".operation", /Resume node1\s+completed/);
   await endAgent("node3", "SIGKILL");
 
-  await shows(".contact", /Live from node[12]/);
+  await shows(".contact", /Connected to node[12]/);
   await shows("#problems b", "node3 is");
   await eventually(assertShowsStatus);
   assert.equal(await page.locator("#problems li").count(), 1);
@@ -383,15 +381,15 @@ test("it goes on with another agent when its own dies", async () => {
 });
 
 test("a failover is the first thing on the page, until it is dismissed", async () => {
-  await shows("main > :first-child", /Failover: node3 was lost .* (is|are) back/);
+  await shows("main > :first-child", /Failover: node3 failed .* (is|are) running again/);
   await shows("[aria-labelledby=recent]", "Failover from node3");
   await inspect("failover");
-  await open("What happened");
+  await open("View incident");
   await shows("#summary", "The cluster lost node3");
   await inspect("incident");
   await button("Dismiss").click();
   await page.reload();
-  await shows("main > :first-child", "to look at");
+  await shows("main > :first-child", /\d problems?\./);
 });
 
-test("the page is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));
+test("the web UI is accessible, fits each screen, and has no error", () => assert.deepEqual(complaints, []));

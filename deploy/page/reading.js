@@ -37,6 +37,14 @@ export const isOnFirstScreen = (locator) =>
     return element.checkVisibility() && top >= 0 && bottom <= innerHeight && right <= innerWidth;
   });
 
+/** Returns the names in the first column of a table that take more than one line. */
+export const wrappedNames = () =>
+  page
+    .locator("td:first-child a")
+    .evaluateAll((all) =>
+      all.filter((name) => name.offsetHeight > 1.5 * parseFloat(getComputedStyle(name).lineHeight)).map((name) => name.textContent),
+    );
+
 /** Returns the names in the hosts' cards that are cut short. */
 export const cutNames = () =>
   page.locator(".vm b").evaluateAll((all) => all.filter((name) => name.scrollWidth > name.clientWidth).map((name) => name.textContent));

@@ -1,4 +1,4 @@
-// What an administrator finds on five mornings, with a mixed estate on emulated Hyper-V hosts. The tests run in order.
+// What an administrator sees in everyday situations, with a mixed estate on emulated Hyper-V hosts. The tests run in order.
 import assert from "node:assert/strict";
 import { after, before, test } from "node:test";
 import {
@@ -12,6 +12,7 @@ import {
   endAgent,
   eventually,
   flawsOn,
+  inspect,
   open,
   openTab,
   page,
@@ -20,7 +21,7 @@ import {
   startCluster,
 } from "./driver.js";
 import { LONG_NAME, createEstate, emulate, registeredOn } from "./estate.js";
-import { cutNames, isOnFirstScreen, repeatedSentences } from "./reading.js";
+import { cutNames, isOnFirstScreen, repeatedSentences, wrappedNames } from "./reading.js";
 
 /** How long the file server keeps a dead host's files open. That is the time for reading the page while its VMs wait. */
 const HANDLE_SECONDS = 120;
@@ -46,6 +47,7 @@ async function assertReadable(name, view, atOnce) {
     for (const element of atOnce) if (!(await isOnFirstScreen(element))) flaws.push(`${at}: not on the first screen: ${element}`);
     flaws.push(...(await repeatedSentences()).map((text) => `${at}: told twice: ${text}`));
     flaws.push(...(await cutNames()).filter((vm) => vm !== LONG_NAME).map((vm) => `${at}: cut short: ${vm}`));
+    flaws.push(...(await wrappedNames()).filter((vm) => vm !== LONG_NAME).map((vm) => `${at}: wrapped: ${vm}`));
   }
   assert.deepEqual(flaws, []);
 }
@@ -59,19 +61,23 @@ before(async () => {
 
 after(cleanUp);
 
-test("before any VM is added, it says that none is protected and offers to add them", async () => {
-  await shows("#verdict", "25 VMs are not protected");
-  await assertReadable("new", "Discover", [said("25 VMs are not protected"), page.getByLabel("Select all"), button("Add .NET Build")]);
+test("before any VM is added, it says that none is highly available and offers to add them", async () => {
+  await shows("#verdict", "25 VMs are not highly available");
+  await assertReadable("new", "Discover", [
+    said("25 VMs are not highly available"),
+    page.getByLabel("Select all"),
+    button("Add .NET Build"),
+  ]);
   assert.doesNotMatch(await page.locator("#figures").innerText(), /0 VMs running/);
   assert.match(await row("Dev/Test").innerText(), /in the cluster: Dev_Test/);
 });
 
-test("on a quiet day, it counts the VMs that are not protected and warns of nothing", async () => {
+test("on a quiet day, it counts the VMs that are not highly available and warns of nothing", async () => {
   await page.getByLabel("Select all").check();
   await button("Add 26 VMs").click();
   await confirm("Add");
   await shows("#figures", "25 of 26 VMs running");
-  const verdict = said("Nothing is wrong. 20 VMs protected, 5 not, 1 off.");
+  const verdict = said("No problems. 20 VMs highly available, 5 without failover, 1 off.");
   await assertReadable("quiet", "Hosts", [verdict]);
   assert.equal(await page.locator(".host.good").count(), 3);
   await assertReadable("quiet", "VMs", [verdict]);
@@ -93,11 +99,11 @@ test("a failed drain and a hardware fault are one line each, with the button tha
   await shows(".operation", /Evacuate node3\s+failed/);
   const atOnce = [
     said("node3 has a hardware fault"),
-    said("Drain it, and have it repaired"),
+    said("Drain the host and repair it"),
     page.locator(".verdict").getByRole("button", { name: "Drain node3" }),
     said("node1 still has VMs after its drain"),
-    said(/CAD GPU stays: .* a device of its host/),
-    offered("What stays"),
+    said(/CAD GPU was not migrated: .* a device of its host/),
+    offered("Remaining VMs"),
     offered("Drain again"),
   ];
   await assertReadable("drain", "Hosts", atOnce);
@@ -111,7 +117,7 @@ test("a failed drain and a hardware fault are one line each, with the button tha
 test("a dead host is one problem, however many of its VMs wait", async () => {
   await drover("node", "clear-faults", "node3", "--yes");
   await drover("node", "resume", "node1", "--failback=immediate", "--wait", "--yes");
-  await shows("#verdict", "Nothing is wrong");
+  await shows("#verdict", "No problems");
   await emulate("file-server", { seconds: HANDLE_SECONDS });
   await endAgent("node2", "SIGKILL");
   await emulate("power-off", { host: "hv2" });
@@ -119,27 +125,27 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
   const atOnce = [
     said("node2 is down"),
     said(/waiting for the file server/),
-    said("Start the host; it rejoins by itself."),
-    said("The loss of one more voter would stop the cluster."),
-    offered("What happened"),
+    said("Start the host. It rejoins the cluster automatically."),
+    said("If one more voter fails, the cluster loses quorum."),
+    offered("View incident"),
   ];
   await assertReadable("down", "Hosts", atOnce);
   assert.equal(await page.locator("#problems li").count(), 1);
   await assertReadable("down", "VMs", atOnce);
-  await row("web10").getByText("waits to start").waitFor();
+  await row("web10").getByText("start pending").waitFor();
 });
 
 test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
-  await said(/VMs are back/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
+  await said(/VMs are running again/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
   returnedAt = new Date();
   await emulate("power-on", { host: "hv2" });
   startAgent("node2");
   await eventually(async () => assert.deepEqual(await registeredOn("hv2"), ["Lokal"]));
   await shows("#figures", "25 of 26 VMs running");
-  await shows("#verdict", "Nothing is wrong");
+  await shows("#verdict", "No problems");
   await open("VMs");
   await row("web10").getByText("to node2").waitFor();
-  const atOnce = [said(/node2 was lost .* VMs are back/), offered("What happened"), said("Nothing is wrong")];
+  const atOnce = [said(/node2 failed .* VMs are running again/), offered("View incident"), said("No problems")];
   await assertReadable("returned", "VMs", atOnce);
   await assertReadable("returned", "Hosts", atOnce);
 });
@@ -154,4 +160,39 @@ test("the host's return has raised no warning", async () => {
   );
 });
 
-test("the page has no error", () => assert.deepEqual(complaints, []));
+test("an overdue Hyper-V replica is a problem, with its peer and age", async () => {
+  await emulate("vm/copy", { vm: "wsus", to: "hv1", as: "replica" });
+  await emulate("vm/replication", { vm: "wsus", seconds: 3 * 3600 });
+  await open("VMs");
+  await shows("td[data-label=Replication]", /failing\s+3\.0 h ago/);
+  await inspect("replica-vms");
+  await open("Open wsus");
+  await shows("[aria-labelledby=replication] tbody", /failing\s*primary\s*replicating\s*HV1\s*3\.0 h ago\s*5 min/);
+  await shows("[aria-labelledby=replication]", "Measure-VMReplication");
+  await inspect("replica-vm");
+});
+
+test("a promoted replica is a conflicting copy until a button keeps it", async () => {
+  await emulate("vm/replication", { vm: "wsus", host: "hv1", do: "failover" });
+  await emulate("vm/state", { vm: "wsus", host: "hv1", to: "running" });
+  await shows("#problems b", "wsus has conflicting copies");
+  await assertReadable("conflict", "Hosts", [offered("Keep wsus on node1"), offered("Keep wsus on node3")]);
+  await emulate("vm/state", { vm: "wsus", host: "hv3", to: "off" });
+  await button("Keep wsus on node1").click();
+  await shows("dialog .preview", "rejected copy on node3");
+  await inspect("keep");
+  await confirm("Keep");
+  await shows("[data-node=node1] .vm[data-state=Running]", "wsus");
+  await said("wsus has conflicting copies").first().waitFor({ state: "detached" });
+});
+
+test("a maintenance window that passes unused is a problem", async () => {
+  const clock = (seconds) => new Date(Date.now() + seconds * 1000).toISOString().slice(11, 16);
+  await drover("config", "set", `maintenance.window=daily ${clock(-60)}-${clock(75)} UTC`, "--yes");
+  await open("Operations");
+  await shows("#problems b", "were not updated");
+  await shows("[aria-label='Last update of each host'] tr", /node1.*missed.*no update command/s);
+  await inspect("missed-window");
+});
+
+test("the web UI has no error", () => assert.deepEqual(complaints, []));

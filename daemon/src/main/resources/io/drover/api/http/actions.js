@@ -1,6 +1,6 @@
-// One button for each thing that the page can do. Each names its call, its form, and the role that it needs.
+// One button for each action of the web UI. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
-import { counted } from "./format.js";
+import { PROTECTION_LEVELS, counted, sentence } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
 import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
@@ -54,18 +54,22 @@ export function drain(node, text) {
     "DrainNode",
     request,
     [
-      { name: "target", label: "To", placeholder: "the best hosts" },
+      { name: "target", label: "Destination", placeholder: "best possible hosts" },
       { name: "deadline", label: "Deadline", choices: choices({ 600: "10 minutes", 3600: "1 hour", 14400: "4 hours", "": "None" }) },
       {
         name: "immovable",
-        label: "VMs that cannot leave",
-        choices: choices({ "": "Fail the drain", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
-        hint: "saved or shut down, they run again when the host is resumed",
+        label: "VMs that cannot be migrated",
+        choices: choices({ "": "Fail the drain", Run: "Leave them running", Save: "Save them", ShutDown: "Shut them down" }),
+        hint: "VMs that are saved or shut down start again when the host is resumed",
       },
-      { name: "force", label: "Restart VMs that cannot move live", type: "checkbox" },
-      { name: "leaveOthers", label: "Leave VMs that are only watched or not clustered", type: "checkbox" },
+      { name: "force", label: "Restart VMs on another host if live migration is not possible", type: "checkbox" },
+      { name: "leaveOthers", label: "Ignore monitor-only and unclustered VMs", type: "checkbox" },
     ],
-    { text, name: text && `${text}: ${node}`, about: "Moves all its VMs away, and keeps it out of service until it is resumed." },
+    {
+      text,
+      name: text && `${text}: ${node}`,
+      about: "Migrates all VMs to other hosts. The host stays in maintenance mode until you resume it.",
+    },
   );
 }
 
@@ -73,14 +77,14 @@ export const resume = (node) =>
   operate("Resume", node, "ResumeNode", ({ failback }) => ({ node, failback }), [
     {
       name: "failback",
-      label: "Bring its VMs back",
-      choices: choices({ Policy: "As each VM's settings say", Immediate: "Now", None: "No" }),
+      label: "Failback",
+      choices: choices({ Policy: "Use each VM's setting", Immediate: "Fail VMs back now", None: "Do not fail VMs back" }),
     },
   ]);
 
 export const evacuate = (node) =>
   operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
-    about: "Moves away as many VMs as the others can take. The host stays in service.",
+    about: "Migrates as many VMs as the other hosts have capacity for. The host does not enter maintenance mode.",
   });
 
 export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
@@ -89,9 +93,9 @@ export const clearQuarantine = (node) => operate("Release", node + " from quaran
 
 export const clearFaults = (node) =>
   operate("Clear", "the faults of " + node, "ClearFaults", () => ({ node }), [], {
-    text: "Clear its faults",
-    name: `Clear its faults: ${node}`,
-    about: "Do this after the repair. The host then takes VMs again.",
+    text: "Clear faults",
+    name: `Clear faults: ${node}`,
+    about: "Clear the faults after the hardware is repaired. VMs can then be placed on the host again.",
   });
 
 export const cancel = (id, title) => operate("Cancel", title.toLowerCase(), "CancelOperation", () => ({ id }));
@@ -111,7 +115,7 @@ async function withParsedTimes({ at, until, ...request }) {
 export const startMaintenance = (settings) =>
   operate(
     "Start",
-    "a maintenance run",
+    "a rolling update",
     "StartMaintenance",
     ({ at, until, nodes, immovable, leaveOthers, maxFailures, limit }) => ({
       at,
@@ -123,16 +127,16 @@ export const startMaintenance = (settings) =>
       limit: limit ? Number(limit) : undefined,
     }),
     [
-      { name: "at", label: "Begin at", placeholder: "now", hint: "such as 2am, sat 02:00 or 2027-01-09 02:00" },
-      { name: "until", label: "Begin no host after", hint: "such as 6am, or 4h after the start" },
+      { name: "at", label: "Start time", placeholder: "now", hint: "such as 2am, sat 02:00 or 2027-01-09 02:00" },
+      { name: "until", label: "End time", hint: "such as 6am or 4h; a host update in progress still finishes" },
       { name: "nodes", label: "Hosts, in this order", listOf: "nodes", placeholder: "all" },
       {
         name: "immovable",
-        label: "VMs that cannot leave",
-        choices: choices({ Fail: "Fail their host", Run: "Run on", Save: "Are saved", ShutDown: "Are shut down" }),
+        label: "VMs that cannot be migrated",
+        choices: choices({ Fail: "Fail the host's update", Run: "Leave them running", Save: "Save them", ShutDown: "Shut them down" }),
         value: { run: "Run", save: "Save", "shut-down": "ShutDown" }[settings["maintenance.immovable"]],
       },
-      { name: "maxFailures", label: "Hosts that may fail", type: "number", value: "0" },
+      { name: "maxFailures", label: "Failed host updates to tolerate", type: "number", value: "0" },
       {
         name: "limit",
         label: "Time limit for each step",
@@ -140,20 +144,24 @@ export const startMaintenance = (settings) =>
       },
       {
         name: "leaveOthers",
-        label: "Reboot under VMs that are only watched or not clustered",
+        label: "Reboot hosts even if monitor-only or unclustered VMs are running",
         type: "checkbox",
         value: settings["maintenance.leaveOthers"] === "true",
       },
     ],
-    { about: "The cluster leads the run, so this page may then be closed.", prepare: withParsedTimes },
+    {
+      text: "Start a rolling update",
+      about: "The cluster orchestrates the rolling update, so you can close the browser afterwards.",
+      prepare: withParsedTimes,
+    },
   );
 
 /** Takes the stored window, which is empty if there is none. */
 export function setWindow(stored) {
   const request = (form) => windowText(form) !== stored && { values: { "maintenance.window": windowText(form) } };
-  return administer("Set", "the window", "SetConfig", request, windowFields(stored), {
-    text: "Set the window",
-    hint: stored ? `The window is ${stored}. Change it to see its next dates.` : "No window is set.",
+  return administer("Set", "the maintenance window", "SetConfig", request, windowFields(stored), {
+    text: "Set the maintenance window",
+    hint: stored ? `The current window is ${stored}. Change a field to preview the next dates.` : "No maintenance window is set.",
   });
 }
 
@@ -166,15 +174,15 @@ export const dismissMissedUpdates = (node) =>
     () => ({ nodes: node ? [node] : [] }),
     [],
     {
-      about: "Do this if you have installed the updates yourself, or if they can wait for the next run.",
+      about: "Dismiss the warning if you have installed the updates yourself, or if they can wait for the next rolling update.",
     },
   );
 
-export const resumeMaintenance = () => operate("Resume", "the maintenance run", "ResumeMaintenance", () => ({}));
+export const resumeMaintenance = () => operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}));
 
-export const pauseMaintenance = () => operate("Pause", "the maintenance run", "PauseMaintenance", () => ({}));
+export const pauseMaintenance = () => operate("Pause", "the rolling update", "PauseMaintenance", () => ({}));
 
-export const cancelMaintenance = () => operate("Cancel", "the maintenance run", "CancelMaintenance", () => ({}));
+export const cancelMaintenance = () => operate("Cancel", "the rolling update", "CancelMaintenance", () => ({}));
 
 export const migrate = (vms, targets) =>
   forEach(
@@ -184,9 +192,18 @@ export const migrate = (vms, targets) =>
     "MigrateVm",
     ({ target, kind, folder }, vm) => ({ vm: vm.name, target, kind, ...(folder && { storage: { folder } }) }),
     [
-      { name: "target", label: "To", choices: [["", "The best host"], ...targets.map((node) => [node, node])] },
-      { name: "kind", label: "How", choices: choices({ Live: "Live", Quick: "Save and restore", Restart: "Shut down and start" }) },
-      { name: "folder", label: "Move its files to", placeholder: "they stay", hint: "a folder; with the best host, only the files move" },
+      { name: "target", label: "Destination", choices: [["", "Best possible host"], ...targets.map((node) => [node, node])] },
+      {
+        name: "kind",
+        label: "Migration type",
+        choices: choices({ Live: "Live migration", Quick: "Quick migration", Restart: "Shut down and restart" }),
+      },
+      {
+        name: "folder",
+        label: "Move storage to folder",
+        placeholder: "do not move storage",
+        hint: "unless you also select a specific host, only the VM's files move",
+      },
     ],
   );
 
@@ -196,13 +213,13 @@ export const restart = (vms) => forEach("operator", "Restart", vms, "RestartVm",
 
 export const stop = (vms) =>
   forEach("operator", "Stop", vms, "StopVm", ({ turnOff }, vm) => ({ vm: vm.name, turnOff }), [
-    { name: "turnOff", label: "Turn it off without a shutdown", type: "checkbox" },
+    { name: "turnOff", label: "Turn off without shutting down the guest", type: "checkbox" },
   ]);
 
 export const keepCopy = (vm, node) =>
   administer("Keep", `${vm} on ${node}`, "KeepVm", () => ({ vm, node }), [], {
     text: `Keep ${vm} on ${node}`,
-    about: "The other copy is neither turned off nor deleted. Turn it off first.",
+    about: "Turn off the other copy first. Drover neither turns it off nor deletes it.",
   });
 
 export const addVms = (found) =>
@@ -219,10 +236,16 @@ export const addVms = (found) =>
     [
       {
         name: "care",
-        label: "Care",
-        choices: choices({ "": "As much as it can have", Moved: "Moved, but not restarted", Watched: "Only watched" }),
+        label: "Protection level",
+        choices: choices({
+          "": "Highest possible",
+          Moved: sentence(PROTECTION_LEVELS.Moved),
+          Watched: sentence(PROTECTION_LEVELS.Watched),
+        }),
       },
-      ...(found.some((vm) => vm.role) ? [{ name: "takeOver", label: "Take roles over from the Windows cluster", type: "checkbox" }] : []),
+      ...(found.some((vm) => vm.role)
+        ? [{ name: "takeOver", label: "Adopt roles from the Windows failover cluster", type: "checkbox" }]
+        : []),
     ],
   );
 
@@ -246,7 +269,7 @@ export const addStartOrder = () =>
     object: "a start order",
     method: "SetVm",
     fields: [{ name: "vms", label: "VMs", listOf: "VMs" }, EARLIER],
-    about: "What a VM already starts after is kept.",
+    about: "The VMs keep their existing start dependencies.",
     requests: (form, offered) =>
       (form.startAfter ? namesIn(form.vms) : []).map((vm) => {
         const startAfter = listed([...(offered.startAfter?.get(vm.toLowerCase()) ?? []), ...namesIn(form.startAfter)]);
@@ -258,15 +281,19 @@ export function setStartOrder({ name, spec }) {
   const value = listed(spec.startAfter);
   const request = ({ startAfter }) => startAfter !== value && { vm: name, values: { startAfter } };
   return administer("Change", "the start order of " + name, "SetVm", request, [{ ...EARLIER, value }], {
-    hint: "Change the list, or empty it.",
+    hint: "Edit the list, or clear it to remove all start dependencies.",
   });
 }
 
-export const arm = () => administer("Arm", "the cluster", "Arm", () => ({}));
+export const arm = () => administer("Resume", "automatic failover", "Arm", () => ({}), [], { text: "Resume automatic failover" });
 
 export const disarm = () =>
-  administer("Disarm", "the cluster", "Disarm", ({ seconds }) => (seconds ? { length: Number(seconds) } : {}), [
-    { name: "seconds", label: "For", choices: choices({ 1800: "30 minutes", 7200: "2 hours", 28800: "8 hours", "": "Until it is armed" }) },
+  administer("Suspend", "automatic failover", "Disarm", ({ seconds }) => (seconds ? { length: Number(seconds) } : {}), [
+    {
+      name: "seconds",
+      label: "Duration",
+      choices: choices({ 1800: "30 minutes", 7200: "2 hours", 28800: "8 hours", "": "Until resumed" }),
+    },
   ]);
 
 export const addRule = () =>
@@ -279,11 +306,11 @@ export const addRule = () =>
     [
       { name: "name", label: "Name" },
       { name: "vms", label: "VMs", listOf: "VMs" },
-      { name: "kind", label: "Keep them", choices: choices({ Separate: "Apart", Together: "Together" }) },
-      { name: "scope", label: "By", choices: choices({ "": "Host", Rack: "Rack", Site: "Site" }) },
-      { name: "enforced", label: "Enforce it: move VMs, and keep them waiting", type: "checkbox" },
+      { name: "kind", label: "Keep the VMs", choices: choices({ Separate: "Apart (anti-affinity)", Together: "Together (affinity)" }) },
+      { name: "scope", label: "Scope", choices: choices({ "": "Host", Rack: "Rack", Site: "Site" }) },
+      { name: "enforced", label: "Enforce the rule, even if VMs must migrate or stay off", type: "checkbox" },
     ],
-    { hint: "Give it a name and at least two VMs." },
+    { hint: "Enter a name and at least two VMs." },
   );
 
 export const removeRule = (name) => administer("Remove", "rule " + name, "RemoveRule", () => ({ name }));
@@ -298,9 +325,9 @@ export const setRack = (rack) =>
     [
       ...(rack ? [] : [{ name: "name", label: "Name" }]),
       { name: "nodes", label: "Hosts", listOf: "nodes", value: rack?.nodes.join(", ") },
-      { name: "site", label: "Site", value: rack?.site, hint: "without one, the rack is a site of its own" },
+      { name: "site", label: "Site", value: rack?.site, hint: "if this is empty, the rack counts as a separate site" },
     ],
-    { hint: "Give it a name and at least one host." },
+    { hint: "Enter a name and at least one host." },
   );
 
 export const removeRack = (name) => administer("Remove", "rack " + name, "RemoveRack", () => ({ name }));

@@ -1,4 +1,4 @@
-// Each VM's share of time up by month, and its outages.
+// Each VM's uptime percentage by month, and its outages.
 import { html, nothing } from "./lit-html.js";
 import { address, badge, duration, hostLink, pager, refusal, section, select, table, time, vmLink, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
@@ -33,7 +33,7 @@ function monthMood({ share, unplanned, unknown }) {
 }
 
 function strip(months) {
-  const texts = months.map((month) => `${month.month}: ${up(month) || "no figure"}`);
+  const texts = months.map((month) => `${month.month}: ${up(month) || "no data"}`);
   return html`<span class="strip" role="img" aria-label=${texts.join(", ")}>${months.map((month, at) => html`<i class=${monthMood(month)} title=${texts[at]}></i>`)}</span>`;
 }
 
@@ -58,7 +58,7 @@ function outageTable(vms, hasNames) {
   return rows.length
     ? table(
         "List of outages",
-        ["VM", "Down since", "For", "Kind", "On", "Why"].slice(from),
+        ["VM", "Down since", "Duration", "Type", "Host", "Cause"].slice(from),
         rows.map((row) => row.slice(from)),
       )
     : html`<p class="muted">No outages.</p>`;
@@ -72,7 +72,7 @@ export const ofVm = (name) =>
     whenLoaded(load("GetAvailability", { vms: [name], timeZone }, { reloadMillis: RELOAD_MILLIS }), ({ vms }) => [
       table(
         "Months",
-        ["Month", "Up", ...DOWN],
+        ["Month", "Uptime", ...DOWN],
         vms.flatMap(({ months }) => months.toReversed().map((month) => [month.month, up(month), ...down(month)])),
       ),
       outageTable(vms, false),
@@ -108,7 +108,7 @@ async function exportAll(cluster, query, what) {
   if (what === "outages" && vms.some((vm) => vm.omittedOutages)) {
     // Coordinators up to version 0.4.0 refuse the option, and never report omitted outages.
     if (!query.allOutages) return exportAll(cluster, { ...query, allOutages: true }, what);
-    exportNews = html`<p class="card" role="alert">The file lacks the oldest outages. Export each month separately.</p>`;
+    exportNews = html`<p class="card" role="alert">The oldest outages are missing from the file. Export each month separately.</p>`;
     redraw();
   }
   save(`${cluster}-${what}-${today()}.csv`, "text/csv", csv([heads, ...vms.flatMap(rowsOf)]));
@@ -117,7 +117,7 @@ async function exportAll(cluster, query, what) {
 const monthStart = (back) => new Date(new Date().getFullYear(), new Date().getMonth() - back);
 
 const PERIODS = [
-  ["", "The last 12 months"],
+  ["", "Last 12 months"],
   ...Array.from({ length: 12 }, (unused, back) => [String(back + 1), MONTH.format(monthStart(back))]),
 ];
 
@@ -138,17 +138,17 @@ export function availability({ status }, place) {
       load("GetAvailability", { ...query, skip: page * ROWS }, { key: address(place), reloadMillis: RELOAD_MILLIS }),
       ({ since, vms, total, silentNodes }) =>
         vms.length === 0
-          ? html`<p class="card muted">No VM was seen in that period.</p>`
+          ? html`<p class="card muted">No uptime was recorded in this period.</p>`
           : html`
       <div class="card">
-        <p class="muted">Since ${time(since)}. The share leaves out planned outages. If some time is unknown, it is a range.
-          ${silentNodes.length ? `What only ${silentNodes.join(", ")} has kept counts as unknown: no answer.` : nothing}</p>
+        <p class="muted">Since ${time(since)}. The uptime percentage excludes planned downtime. It is shown as a range if a VM's state was unknown for some time.
+          ${silentNodes.length ? `No response from ${silentNodes.join(", ")}. Periods that are recorded only there count as unknown.` : nothing}</p>
         ${table(
           "Uptime of each VM",
-          ["VM", "Up", "By month", ...DOWN],
+          ["VM", "Uptime", "By month", ...DOWN],
           vms.map((vm) => [nameOf(vm), up(vm.all), strip(vm.months), ...down(vm.all)]),
         )}
       </div>
-      ${pager({ page, pages: Math.ceil(total / ROWS) }, place)} ${section("outages", "The last outages", nothing, outageTable(vms, true))}`,
+      ${pager({ page, pages: Math.ceil(total / ROWS) }, place)} ${section("outages", "Recent outages", nothing, outageTable(vms, true))}`,
     )}`;
 }

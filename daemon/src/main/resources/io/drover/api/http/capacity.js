@@ -8,19 +8,19 @@ const RELOAD_MILLIS = 10_000;
 
 function row(what, { homeless, homelessMemory, memoryFree }, keepsQuorum, barred = []) {
   const troubles = [
-    keepsQuorum ? "" : "too few voters are left",
-    homeless.length ? `no room for ${some(homeless)} (${size(homelessMemory)})` : "",
-    barred.length ? `no host may run ${some(barred)}` : "",
+    keepsQuorum ? "" : "quorum would be lost",
+    homeless.length ? `not enough capacity for ${some(homeless)} (${size(homelessMemory)})` : "",
+    barred.length ? `placement constraints allow no host for ${some(barred)}` : "",
   ].filter(Boolean);
   return [what, troubles.length ? badge("no", "warn") : badge("yes", "good"), size(memoryFree), troubles.join("; ")];
 }
 
-const HEADS = ["Loss of", "All VMs run again", "Memory left", "Why not"];
+const HEADS = ["Failure of", "All VMs fail over", "Memory left", "Reason"];
 
 /** These VMs stay down with their own host, whichever that is, so they belong to no row. */
 const bound = ([loss]) =>
   loss?.barred.length
-    ? html`<p>${some(loss.barred, loss.barred.length, 8)} could run on no other host, and ${loss.barred.length === 1 ? "is" : "are"} left out here.</p>`
+    ? html`<p>${some(loss.barred, loss.barred.length, 8)} cannot run on any other host, and ${loss.barred.length === 1 ? "is" : "are"} not counted here.</p>`
     : nothing;
 
 export const capacity = () =>
@@ -29,15 +29,15 @@ export const capacity = () =>
     ({ tolerated, toleratedByRoom, toleratedByQuorum, spareHosts, worst, places }) => [
       section(
         "tolerated",
-        ["No host may fail", "Any one host may fail"][tolerated] ?? `Any ${tolerated} hosts may fail`,
+        tolerated ? `The cluster tolerates ${counted(tolerated, "host failure")}` : "The cluster cannot tolerate a host failure",
         nothing,
-        html`<p>The memory is enough for the loss of ${counted(toleratedByRoom, "host")}, and the votes for that of ${toleratedByQuorum}.
-        ${spareHosts ? `Room for ${counted(spareHosts, "host")} is kept free.` : html`To keep room free, set <a href="#settings">spare hosts</a>.`}</p>
+        html`<p>There is enough memory for ${counted(toleratedByRoom, "host failure")}, and quorum survives ${counted(toleratedByQuorum, "failure")}.
+        ${spareHosts ? `Capacity is reserved for ${counted(spareHosts, "host failure")}.` : html`To reserve capacity for failovers, set <a href="#settings">placement.spareHosts</a>.`}</p>
         ${bound(worst)}`,
       ),
       section(
         "losses",
-        "The worst failures",
+        "Worst-case failures",
         nothing,
         table("Failures", HEADS, [
           ...worst.map((loss) => row(loss.nodes.join(", "), loss, loss.nodes.length <= toleratedByQuorum)),

@@ -5,7 +5,7 @@ import { field, offers } from "./fields.js";
 import { call } from "./live.js";
 
 const TYPING_MILLIS = 250;
-const REASON = { name: "reason", label: "Reason, kept in the events" };
+const REASON = { name: "reason", label: "Reason (recorded in the event history)" };
 
 const dialog = document.querySelector("dialog");
 
@@ -16,18 +16,20 @@ function foreseen({ plan, report, notes = [], effects = [] }) {
   ].map(([vm, why, remedy]) => [vm, plain(why), plain(advice(remedy))]);
   const moves = plan?.moves ?? [];
   return [
-    obstacles.length ? html`<div class="refusal">${table("Obstacles", ["Cannot move", "Why", "To do"], obstacles)}</div>` : nothing,
+    obstacles.length
+      ? html`<div class="refusal">${table("Blocked migrations", ["Cannot migrate", "Reason", "To do"], obstacles)}</div>`
+      : nothing,
     moves.length
       ? table(
-          "Planned moves",
-          ["VM", "How", "To", "Memory", "Why"],
+          "Planned migrations",
+          ["VM", "Type", "Destination", "Memory", "Reason"],
           moves.map((move) => [move.vm, words(move.kind), move.target, size(move.memory), move.reason]),
         )
       : nothing,
     [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
     moves.length + obstacles.length + (plan ? 0 : effects.length)
       ? nothing
-      : html`<p>${plan ? "No VM would move." : "Nothing stands in the way."}</p>`,
+      : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
   ];
 }
 
@@ -35,17 +37,17 @@ function foreseen({ plan, report, notes = [], effects = [] }) {
 function inShort({ answer, problem, isDone }) {
   if (problem) return refusal(problem);
   if (isDone) return "Done.";
-  const moves = (answer.plan?.moves ?? []).map((move) => `moves to ${move.target}`);
+  const moves = (answer.plan?.moves ?? []).map((move) => `migrates to ${move.target}`);
   const doubts = [
     ...(answer.plan?.blocked ?? []).map((each) => each.reason),
     ...(answer.report?.objections ?? []).map((each) => each.text),
   ];
-  return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "Nothing stands in the way.";
+  return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "No problems found.";
 }
 
 function preview(changes) {
   const known = changes.filter((change) => change.answer || change.problem);
-  const waiting = known.length < changes.length ? html`<p class="muted">Asking the cluster</p>` : nothing;
+  const waiting = known.length < changes.length ? html`<p class="muted">Checking…</p>` : nothing;
   if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem) : foreseen(known[0].answer)) : waiting;
   return [
     table(
@@ -122,7 +124,7 @@ export function ask({ verb, object, method, requests, fields, about, prepare, hi
         ${about ? html`<p class="muted">${about}</p>` : nothing}
         <div class="fields ${fields.length > 5 ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
-          <h3 id="preview">What would happen</h3>
+          <h3 id="preview">Preview</h3>
           ${changes.length ? preview(changes) : html`<p class="muted">${hint}</p>`}
         </section>
         <div class="buttons">

@@ -1,6 +1,6 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import { badge, byName, counted, filter, pager, size, table, tellingOnce, total, vmLink, whenLoaded } from "./format.js";
+import { PROTECTION_LEVELS, badge, byName, counted, filter, pager, size, table, tellingOnce, total, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
@@ -10,9 +10,7 @@ const ROWS = 50;
 /** Each query makes every host read all its VMs. */
 const RELOAD_MILLIS = 30_000;
 
-const BEST_CARES = { Protected: "protected", Moved: "only moved", Watched: "only watched" };
-
-const MANAGERS = { Host: "its host", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "replication" };
+const MANAGERS = { Host: "host only", Drover: "Drover", WindowsCluster: "Windows cluster", Replication: "Hyper-V Replica" };
 
 const chosen = choice(
   (vm) => `${vm.name} on ${vm.node}`,
@@ -21,7 +19,7 @@ const chosen = choice(
 
 /** A VM may have one name on its host, and another in the cluster. */
 const otherNames = (vm) =>
-  Object.entries({ "on its host": vm.nameOnHost, "in the cluster": vm.nameInCluster })
+  Object.entries({ "on the host": vm.nameOnHost, "in the cluster": vm.nameInCluster })
     .filter(([, name]) => name && name !== vm.name)
     .map(([where, name]) => html`<small class="lines">${where}: ${name}</small>`);
 
@@ -44,7 +42,7 @@ const row = (vm, tell) => [
   badge(vm.state),
   html`<details><summary>${size(vm.memory)}, ${counted(vm.cpus, "processor")}</summary>${lines(parts(vm))}</details>`,
   MANAGERS[vm.manager],
-  html`<div>${BEST_CARES[vm.bestCare] ?? "left alone"} <small class="lines">${tell(vm.name, vm.obstacle)}</small></div>`,
+  html`<div>${PROTECTION_LEVELS[vm.bestCare] ?? "cannot be added"} <small class="lines">${tell(vm.name, vm.obstacle)}</small></div>`,
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
@@ -61,12 +59,12 @@ function list({ vms, silentNodes }, place) {
   const tell = tellingOnce();
   return html`
     <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> ${filter("Filter VMs", place)}</div>
-    ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} are missing: ${value}.</p>`)}
+    ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} cannot be listed: ${value}.</p>`)}
     <div class="card">
       ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
       ${table(
         "VMs on the hosts",
-        ["VM", "Host", "State", "Size", "Managed by", "Can be", "Action"],
+        ["VM", "Host", "State", "Size", "Managed by", "Highest protection level", "Action"],
         matching.slice(page * ROWS, (page + 1) * ROWS).map((vm) => row(vm, tell)),
       )}
     </div>

@@ -21,7 +21,11 @@ const hasTls = () => location.protocol === "https:";
 
 /** @type {(host: Host) => Promise<Plan>} */
 export async function planConfirmation({ name }) {
-  const step = { text: `Record that ${name} is off, which releases its VMs`, method: "ConfirmNodeDead", request: { node: name } };
+  const step = {
+    text: `Record that ${name} is powered off, so that its VMs may start on other hosts`,
+    method: "ConfirmNodeDead",
+    request: { node: name },
+  };
   const problem = await objection(step);
   return problem ? refused(problem) : { steps: [step], notes: [] };
 }
@@ -41,16 +45,18 @@ async function planRevocations({ name }) {
       method: "RevokeCertificate",
       request: { certificate, force: true },
     })),
-    notes: own.length ? [] : ["The cluster has no record of its certificate. Revoke that yourself: drover certs revoke SERIAL --force"],
+    notes: own.length
+      ? []
+      : [`The cluster has no record of a certificate for ${name}. Revoke it manually: drover certs revoke SERIAL --force`],
   };
 }
 
 /** @type {(host: Host) => Promise<Plan>} */
 export async function planEviction(host) {
   const node = host.name;
-  const removal = { text: `Remove ${node} from the cluster`, method: "RemoveNode", request: { node, force: true } };
+  const removal = { text: `Evict ${node} from the cluster`, method: "RemoveNode", request: { node, force: true } };
   if (!["Down", "Isolated"].includes(host.state)) {
-    const remedies = ["drain it, shut it down, and evict it then; or run this on it: drover node leave --for-good"];
+    const remedies = ["drain the host and shut it down first, or run this command on the host: drover node leave --for-good"];
     return refused({ what: `the host cannot be evicted yet`, why: "it is running", remedies });
   }
   const steps = [];
@@ -59,14 +65,14 @@ export async function planEviction(host) {
     if (confirmation.problem) return refused((host.state === "Down" && (await objection(removal))) || confirmation.problem);
     steps.push(...confirmation.steps);
   }
-  const vote = { text: "Remove its quorum vote", method: "RemoveVoter", request: { node } };
+  const vote = { text: `Remove the quorum vote of ${node}`, method: "RemoveVoter", request: { node } };
   const problem = await objection(vote);
   if (!problem) steps.push(vote);
   else if (problem.code !== "not_a_voter") return refused(problem);
   const revocations = await planRevocations(host);
   if (revocations.problem) return revocations;
   // A revocation may end this login. The host is removed after it, so that its button is still there for a second attempt.
-  steps.push({ ...removal, text: "Wait until it has no VMs and no vote", waits: true }, ...revocations.steps, removal);
+  steps.push({ ...removal, text: `Wait until ${node} has no VMs and no vote`, waits: true }, ...revocations.steps, removal);
   return { steps, notes: revocations.notes };
 }
 
@@ -82,8 +88,8 @@ export async function planReplacement(host, successor) {
   const problem = hasTls() ? await objection(token) : undefined;
   if (problem && problem.code !== "external_pki") return refused(problem);
   if (hasTls() && !problem) plan.steps.push(token);
-  else plan.notes.push(`This cluster has no join tokens. Configure the agent of ${successor} like the others, and start it.`);
+  else plan.notes.push(`This cluster does not use join tokens. Configure the agent of ${successor} like the others, and start it.`);
   if (successor !== host.name)
-    plan.notes.push(`Racks and VM owner lists that name ${host.name} are not changed. Add ${successor} to them.`);
+    plan.notes.push(`If racks, preferred owners or possible owners list ${host.name}, add ${successor} to them yourself.`);
   return plan;
 }

@@ -22,7 +22,7 @@ function remainingVms({ name, remainingVms, heardAgo, witness }) {
   return [
     rows.length ? html`<h3>Still registered on ${name}</h3> ${table("Remaining VMs", ["VM", "Note"], rows)}` : nothing,
     heardAgo === undefined && !witness
-      ? html`<p>It has not reported to this coordinator, so it may have unclustered VMs that are not listed.</p>`
+      ? html`<p>${name} has not reported to the current coordinator, so it may have unclustered VMs that are not listed.</p>`
       : nothing,
   ];
 }
@@ -31,8 +31,8 @@ function remainingVms({ name, remainingVms, heardAgo, witness }) {
 const joinInstructions = (token, { witness }) => html`
   <div class="field">
     <label for="token">Join token</label> <input id="token" readonly .value=${token}>
-    <small>On the new host, give it to <code>Install-Drover.ps1 ${witness ? "-Witness" : ""} -Join</code> or
-      <code>drover node join ${witness ? "--witness" : ""}</code>. It works once, within an hour, and only while you are logged in. Keep it secret.</small>
+    <small>On the new host, pass the token to <code>Install-Drover.ps1 ${witness ? "-Witness" : ""} -Join</code> or
+      <code>drover node join ${witness ? "--witness" : ""}</code>. The token works once, within an hour, and only while you are logged in. Keep it secret.</small>
   </div>`;
 
 /** @type {(host: Host, task: Task) => void} */
@@ -40,8 +40,12 @@ function openDialog(host, { verb, title, hasSuccessor, planner }) {
   const form = document.createElement("form");
   const fields = [
     ...(hasSuccessor ? [{ name: "successor", label: "Name of the new host", value: host.name }] : []),
-    { name: "isOff", label: `${host.name} is powered off and stays off`, type: "checkbox" },
-    { name: "reason", label: "How you made sure", hint: "if it is still running, a VM can run twice and corrupt its disks" },
+    { name: "isOff", label: `${host.name} is powered off and will stay off`, type: "checkbox" },
+    {
+      name: "reason",
+      label: "How you verified the power-off",
+      hint: "if the host is still running, a VM can run on two hosts and corrupt its disks (split brain)",
+    },
   ];
   /** @type {Plan | undefined} */
   let plan;
@@ -111,8 +115,8 @@ function openDialog(host, { verb, title, hasSuccessor, planner }) {
         ${token ? joinInstructions(token, host) : nothing}
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           ${hasBegun ? nothing : remainingVms(host)}
-          <h3 id="preview">${isDone ? "Done" : hasBegun ? "Progress" : "What would happen"}</h3>
-          ${plan ? (plan.problem ? refusal(plan.problem) : progress(plan)) : html`<p class="muted">Asking the cluster</p>`}
+          <h3 id="preview">${isDone ? "Done" : hasBegun ? "Progress" : "Preview"}</h3>
+          ${plan ? (plan.problem ? refusal(plan.problem) : progress(plan)) : html`<p class="muted">Checking…</p>`}
           ${isDone ? remainingVms(host) : nothing}
         </section>
         <div class="buttons">

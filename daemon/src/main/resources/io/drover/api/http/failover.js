@@ -8,10 +8,10 @@ const SEEN = "drover.seenFailover";
 /** A host's VMs that are not protected are no part of its failover. */
 const outcome = ({ vms, down }) =>
   down
-    ? `${down} of ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} not back yet`
-    : `${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} back`;
+    ? `${down} of ${counted(vms, "VM")} ${down === 1 ? "is" : "are"} still down`
+    : `${counted(vms, "VM")} ${vms === 1 ? "is" : "are"} running again`;
 
-export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>What happened</a>`;
+export const story = ({ at }) => html`<a href=${address({ view: "incident", at })}>View incident</a>`;
 
 function dismiss({ at }) {
   localStorage.setItem(SEEN, at);
@@ -28,7 +28,7 @@ export function banner(snapshot) {
   if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
-      <p><strong>Failover:</strong> ${last.node} was lost on ${time(last.at)}, and ${outcome(last)}.</p>
+      <p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>
       <div class="buttons">${story(last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }
@@ -36,5 +36,5 @@ export function banner(snapshot) {
 export const failoverSummary = (failover) => html`
   <div class="operation">
     <div class="title"><h3>Failover from ${failover.node}</h3> ${failover.down ? badge("Running", "busy") : badge("Completed")}</div>
-    <p class="muted">${failover.vms - failover.down} of ${failover.vms} back · ${time(failover.at)} · ${story(failover)}</p>
+    <p class="muted">${failover.vms - failover.down} of ${failover.vms} restarted · ${time(failover.at)} · ${story(failover)}</p>
   </div>`;

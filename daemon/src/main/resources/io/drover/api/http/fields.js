@@ -1,6 +1,6 @@
 // The fields of a dialog's form.
 import { html, nothing } from "./lit-html.js";
-import { byName, plain, sentence } from "./format.js";
+import { PROTECTION_LEVELS, byName, plain, sentence } from "./format.js";
 import { call } from "./live.js";
 
 /** The cluster's limit for a text. */
@@ -68,14 +68,14 @@ export const meaningOf = ({ meaning, choices, listOf }) =>
 export function ofSetting(setting, value) {
   const { name, label, choices, listOf } = setting;
   const isOpen = value === undefined;
-  const pairs = choices.map((word) => [word, choiceText(word)]);
+  const pairs = choices.map((word) => [word, choiceText((name === "care" && PROTECTION_LEVELS[sentence(word)]) || word)]);
   return {
     name,
     label: label || name,
     hint: meaningOf(setting),
     value: value ?? "",
-    placeholder: isOpen ? "as it is" : undefined,
+    placeholder: isOpen ? "unchanged" : undefined,
     listOf,
-    choices: choices.length ? [...(isOpen ? [["", "as it is"]] : []), ...pairs] : undefined,
+    choices: choices.length ? [...(isOpen ? [["", "unchanged"]] : []), ...pairs] : undefined,
   };
 }

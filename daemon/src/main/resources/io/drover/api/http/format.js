@@ -8,6 +8,9 @@ const MOODS = {
   idle: ["Off", "Saved", "Waiting", "Cancelled", "Info"],
 };
 
+/** The glossary's terms for the API's values of `care`. */
+export const PROTECTION_LEVELS = { Protected: "highly available", Moved: "migration only", Watched: "monitor only" };
+
 export const mood = (word) => Object.keys(MOODS).find((name) => MOODS[name].includes(word)) ?? "warn";
 
 /** Turns "NoAutoStart" into "no auto start". */
@@ -15,11 +18,9 @@ export const words = (word = "") => word.replace(/([a-z])([A-Z])/g, "$1 $2").toL
 
 export const sentence = (text) => text.charAt(0).toUpperCase() + text.slice(1);
 
-/** The cluster's sentences say "node", as its commands do, and give times in UTC. People read "host", and their own clock. */
+/** Converts the UTC times in a message from the cluster to the browser's time zone. */
 export const plain = (text = "") =>
-  text
-    .replace(/(?<!drover |[-\w])node(s?)(?=[ ,;:']|$)/g, "host$1")
-    .replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
+  text.replace(/\b\d{4}-\d\d-\d\dT\d\d:\d\d:[\d.]+Z/g, (at) => (Number.isNaN(Date.parse(at)) ? at : localTime(new Date(at))));
 
 export const total = (counts) => Object.values(counts).reduce((sum, count) => sum + count, 0);
 
@@ -62,13 +63,13 @@ export function tellingOnce(atTheTop = []) {
       told.push({ text: note, vm });
       return plain(note);
     }
-    const where = earlier.vm === undefined ? "as at the top" : earlier.vm === vm ? "as above" : "as for " + earlier.vm;
+    const where = earlier.vm === undefined ? "see the problem above" : earlier.vm === vm ? "see above" : "same as " + earlier.vm;
     return html`<details class="again"><summary>${where}</summary>${plain(note)}</details>`;
   };
 }
 
 /** A VM that is off although it should run is waiting for something. */
-export const stateOf = (vm) => (vm.state === "Off" && vm.desired === "Running" ? "WaitsToStart" : vm.state);
+export const stateOf = (vm) => (vm.state === "Off" && vm.desired === "Running" ? "StartPending" : vm.state);
 
 const CLOCK = new Intl.DateTimeFormat(undefined, {
   month: "short",
@@ -151,7 +152,7 @@ export const refusal = (problem) => html`
 
 /** Draws the result of a query once it is there. */
 export const whenLoaded = ({ answer, problem }, draw) =>
-  answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading</p>`;
+  answer ? draw(answer) : problem ? refusal(problem) : html`<p class="muted">Loading…</p>`;
 
 const TYPING_MILLIS = 200;
 let typing;

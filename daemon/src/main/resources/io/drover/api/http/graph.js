@@ -104,8 +104,8 @@ function graph(title, points, valueOf, most, format, marks) {
   const peak = Math.max(...values);
   return html`
     <div>
-      <h3>${title} <small>${format(values.at(-1))}, at most ${format(peak)}</small></h3>
-      <drover-graph role="img" aria-label="${title} over the last day" .content=${{ times, values, most: Math.max(most, peak) || 1, format, marks }}></drover-graph>
+      <h3>${title} <small>${format(values.at(-1))}, peak ${format(peak)}</small></h3>
+      <drover-graph role="img" aria-label="${title} over the last 24 hours" .content=${{ times, values, most: Math.max(most, peak) || 1, format, marks }}></drover-graph>
     </div>`;
 }
 
@@ -115,8 +115,8 @@ const percent = (share) => `${Math.round(share * 100)} %`;
 export const graphs = (subject, cpus, memory, events = []) =>
   section(
     "load",
-    "The last day",
-    html`<span class="key good">move</span> <span class="key bad">failure</span>`,
+    "Last 24 hours",
+    html`<span class="key good">migration</span> <span class="key bad">failure</span>`,
     whenLoaded(load("GetLoad", subject, { reloadMillis: RELOAD_MILLIS }), ({ points, silentNodes }) => [
       points.length
         ? html`<link rel="stylesheet" href="uplot.css">
@@ -125,9 +125,9 @@ export const graphs = (subject, cpus, memory, events = []) =>
             ${graph("Memory", points, (point) => point.memory, memory, size, marksOf(events))}
           </div>`
         : nothing,
-      points.length || silentNodes.length ? nothing : html`<p class="muted">Nothing has been measured yet.</p>`,
+      points.length || silentNodes.length ? nothing : html`<p class="muted">No measurements yet.</p>`,
       silentNodes.length
-        ? html`<p class="muted">Measurements stored on ${silentNodes.join(", ")} are unavailable: no answer.</p>`
+        ? html`<p class="muted">No response from ${silentNodes.join(", ")}. The measurements stored there are unavailable.</p>`
         : nothing,
     ]),
   );

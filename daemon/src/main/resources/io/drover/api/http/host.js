@@ -29,7 +29,7 @@ const EVENTS_LISTED = 15;
 
 function staying({ drain }, tell) {
   const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), tell(vm, why)]);
-  return rows.length ? section("staying", "What a drain would leave here", nothing, table("Obstacles", ["VM", "Why"], rows)) : nothing;
+  return rows.length ? section("staying", "VMs that block a drain", nothing, table("Blocked migrations", ["VM", "Reason"], rows)) : nothing;
 }
 
 const checks = ({ name, probes, faults }) =>
@@ -41,7 +41,7 @@ const checks = ({ name, probes, faults }) =>
         faults.length ? actions.clearFaults(name) : nothing,
         table(
           "Health checks of " + name,
-          ["Check", "State", "Finding"],
+          ["Check", "State", "Details"],
           [
             ...faults.map(({ probe, evidence }) => [probe, badge("fault", "bad"), evidence]),
             ...probes
@@ -62,14 +62,14 @@ const storage = ({ name, shares }) =>
         nothing,
         table(
           "Storage of " + name,
-          ["Share", "State", "Read in"],
+          ["Share", "State", "Response time"],
           shares.map(({ share, state, time }) => [share, badge(state, SHARE_MOODS[state] ?? "warn"), duration(time)]),
         ),
       );
 
 export function host(snapshot, place) {
   const [node] = snapshot.status.nodes;
-  if (!node) return html`<p class="card">There is no host ${place.name}.</p>`;
+  if (!node) return html`<p class="card">The cluster has no host named ${place.name}.</p>`;
   const events = load("ListEvents", { node: node.name, limit: 500 }, { reloadMillis: 5000 });
   const tell = tellingOnce(reasons(snapshot));
   return html`
@@ -97,11 +97,11 @@ export function host(snapshot, place) {
           Memory: node.memoryTotal > 0 && `${size(node.memoryAvailable)} free of ${size(node.memoryTotal)}`,
           Processors: node.cpus || "",
           Switches: node.switches.join(", "),
-          "Not in the cluster": node.otherVms.join(", "),
+          "Unclustered VMs": node.otherVms.join(", "),
           Lease: words(node.lease),
           Address: node.grpcAddress,
           Version: node.version,
-          "Last updated": node.updatedAt ? dateAndTime(node.updatedAt) : !node.witness && "not on record",
+          "Last updated": node.updatedAt ? dateAndTime(node.updatedAt) : !node.witness && "no update recorded",
         })}
       </div>
     </div>`;

@@ -1,6 +1,6 @@
 // Hosts as cards with their VMs in them, beside the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, filter, hostLink, mood, pager, size, stateOf, table, words } from "./format.js";
+import { PROTECTION_LEVELS, address, badge, counted, filter, hostLink, mood, pager, size, stateOf, table, words } from "./format.js";
 import { recent } from "./operations.js";
 import * as actions from "./actions.js";
 
@@ -9,12 +9,12 @@ function chip(vm, isArriving) {
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
-      ? ({ Watched: "only watched", Moved: "not protected" }[vm.care] ?? size(vm.memory))
+      ? (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) || size(vm.memory)
       : words(state);
   return html`
     <li class="vm ${mood(state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
       <a href=${address({ view: "vm", name: vm.name })} title=${vm.name}><b>${vm.name}</b> <small>${note}</small></a>
-      ${vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Move of ${vm.name}"></progress>` : nothing}
+      ${vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration of ${vm.name}"></progress>` : nothing}
     </li>`;
 }
 
@@ -34,7 +34,7 @@ function guests(snapshot, node) {
 
 const unclustered = ({ name, otherVms }) =>
   otherVms.length
-    ? html`<p><a href=${address({ view: "discover", filter: name })}>${counted(otherVms.length, "VM")} outside the cluster</a></p>`
+    ? html`<p><a href=${address({ view: "discover", filter: name })}>${counted(otherVms.length, "unclustered VM")}</a></p>`
     : nothing;
 
 const windows = ({ name, nodes, volumes, roles }) => html`
@@ -85,7 +85,7 @@ function card(snapshot, node) {
         <h3>${hostLink(node.name)}</h3> <span class="muted">${roles(snapshot.status, node)}</span>
         <span class="badges">${all.filter(([word], at) => at === 0 || word !== "Up").map((each) => badge(...each))}</span>
       </div>
-      ${node.state === "Paused" && node.actor ? html`<p class="muted">Paused by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
+      ${node.state === "Paused" && node.actor ? html`<p class="muted">Put into maintenance mode by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
       ${
         isReporting
           ? html`<div class="gauges">
@@ -106,12 +106,12 @@ function card(snapshot, node) {
 
 const votes = (quorum) => html`
   <section class="card" aria-labelledby="votes">
-    <h2 id="votes">Votes</h2>
-    <p>${quorum.alive} of ${quorum.voters.length} voters answer; ${quorum.spare > 0 ? quorum.spare + " more may fail" : quorum.majority + " are needed"}.</p>
+    <h2 id="votes">Quorum</h2>
+    <p>${quorum.alive} of ${quorum.voters.length} voters are reachable. Quorum requires ${quorum.majority}.</p>
     <ul class="voters">
-      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "answers" : "silent", voter.alive ? "good" : "bad")}</li>`)}
+      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "reachable" : "unresponsive", voter.alive ? "good" : "bad")}</li>`)}
     </ul>
-    ${quorum.change ? html`<p class="muted">Next: ${quorum.change}</p>` : nothing}
+    ${quorum.change ? html`<p class="muted">Next change: ${quorum.change}</p>` : nothing}
   </section>`;
 
 export function hosts(snapshot, place) {
@@ -120,7 +120,7 @@ export function hosts(snapshot, place) {
   return html`
     <div class="columns">
       <section aria-labelledby="all-hosts">
-        <div class="title"><h2 id="all-hosts">${counted(snapshot.matching, "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
+        <div class="title"><h2 id="all-hosts">${counted(snapshot.matching, nodes.some((node) => node.witness) ? "node" : "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
         <div class="cards">
           ${nodes.map((node) => card(snapshot, node))}
           ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>Not running</h3>${guests(snapshot, "")}</article>` : nothing}
@@ -130,7 +130,7 @@ export function hosts(snapshot, place) {
       <div class="side">
         <section class="card" aria-labelledby="recent">
           <h2 id="recent">Operations</h2>
-          ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">None yet.</p>`}
+          ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">No recent operations.</p>`}
         </section>
         ${quorum ? votes(quorum) : nothing} ${windowsClusters.map(windows)}
       </div>

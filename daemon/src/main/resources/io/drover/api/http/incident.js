@@ -1,4 +1,4 @@
-// The list of failures, and one of them as a story: its first sign, the proof, each VM's outage, and the events.
+// The list of incidents, and the details of one: its first symptom, the fencing, each VM's outage, and the events.
 import { html, nothing } from "./lit-html.js";
 import { address, byName, duration, plain, section, sentence, table, time, vmLink, whenLoaded } from "./format.js";
 import { load } from "./live.js";
@@ -12,11 +12,11 @@ const fact = (label, event) => html`<dt>${label}</dt><dd>${time(event.at)} ${eve
 const outageTable = (outages) =>
   table(
     "Outages",
-    ["VM", "Stopped", "On", "For", "Back on"],
+    ["VM", "Stopped", "Host", "Downtime", "Recovered on"],
     [...outages]
       .sort((one, other) => byName(one.vm, other.vm))
       .slice(0, OUTAGES_MAX)
-      .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "not back", target]),
+      .map(({ vm, since, source, length, target }) => [vmLink(vm), time(since), source, target ? duration(length) : "still down", target]),
   );
 
 const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, others) => html`
@@ -24,8 +24,8 @@ const story = ({ summary, firstSign, proofs, outages, events }, silentNodes, oth
     <section class="card" aria-labelledby="summary">
       <h3 id="summary">${sentence(summary)}</h3>
       <dl>
-        ${firstSign ? fact("First sign", firstSign) : nothing} ${proofs.map((proof) => fact("Proof", proof))}
-        ${silentNodes.length ? html`<dt>No answer from</dt><dd>${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</dd>` : nothing}
+        ${firstSign ? fact("First symptom", firstSign) : nothing} ${proofs.map((proof) => fact("Fencing", proof))}
+        ${silentNodes.length ? html`<dt>No response from</dt><dd>${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</dd>` : nothing}
       </dl>
       ${outages.length ? outageTable(outages) : nothing}
     </section>
@@ -42,7 +42,7 @@ const list = (past) =>
     nothing,
     table(
       "List of incidents",
-      ["Time", "What happened"],
+      ["Time", "Summary"],
       past.map(({ at, summary }) => [html`<a href=${address({ view: "incident", at })}>${time(at)}</a>`, plain(summary)]),
     ),
   );
@@ -50,10 +50,10 @@ const list = (past) =>
 export function incident(snapshot, { at }) {
   const all = load("GetIncident");
   return html`
-    <div class="title"><h2>${Date.parse(at) ? html`The incident of ${time(at)}` : "The last incident"}</h2></div>
+    <div class="title"><h2>${Date.parse(at) ? html`Incident on ${time(at)}` : "Latest incident"}</h2></div>
     ${whenLoaded(Date.parse(at) ? load("GetIncident", around(at), { slot: "one" }) : all, (answer) =>
       answer.incident
         ? story(answer.incident, answer.silentNodes, all.answer?.past.length > 1 ? list(all.answer.past) : nothing)
-        : html`<p class="card muted">The events show no failure.</p>`,
+        : html`<p class="card muted">The event history contains no incident.</p>`,
     )}`;
 }

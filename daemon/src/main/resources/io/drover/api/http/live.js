@@ -87,7 +87,13 @@ export async function call(method, request, key) {
     }).then(leaveIfLoggedOut);
     return { [response.ok ? "answer" : "problem"]: await response.json() };
   } catch {
-    return { problem: { what: "the agent does not answer", why: "a change may or may not have been made", remedies: ["try again"] } };
+    return {
+      problem: {
+        what: "the agent is not responding",
+        why: "if you requested a change, it may or may not have been applied",
+        remedies: ["try again"],
+      },
+    };
   }
 }
 

@@ -9,9 +9,9 @@ async function logIn(credentials) {
     const response = await fetch("login", request);
     if (response.ok) return location.pathname === "/" ? location.reload() : location.replace("/");
     const { why, remedies } = await response.json();
-    refusal.textContent = ["You are not logged in: " + why, ...remedies.map((remedy) => "To do: " + remedy)].join(". ") + ".";
+    refusal.textContent = ["Login failed: " + why, ...remedies.map((remedy) => "To do: " + remedy)].join(". ") + ".";
   } catch {
-    refusal.textContent = "The agent does not answer. Try again, or open the page of another host.";
+    refusal.textContent = "The agent is not responding. Try again, or open the web UI on another host.";
   }
   refusal.hidden = false;
 }

@@ -1,31 +1,37 @@
-// The current or last maintenance run, the window in which the cluster begins the next, and each host's last update.
+// The current or last rolling update, the window in which the cluster begins the next, and each host's last update.
 import { html, nothing } from "./lit-html.js";
 import { badge, counted, dateAndTime, hostLink, plain, section, table, time } from "./format.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
 const DAY_MILLIS = 24 * 60 * 60 * 1000;
-const STAGES = { Waiting: "waits for", Draining: "drains", Working: "updates", Returning: "waits for the return of" };
+const STAGES = {
+  Waiting: "is waiting to drain",
+  Draining: "is draining",
+  Working: "is updating",
+  Returning: "is waiting for the return of",
+};
 
-/** Says how the run stands, worded to follow "Maintenance"; nothing if it has been over for a day. */
+/** Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day. */
 export function progress({ at, settings: { maintenance: run, maintenanceLead: lead } }) {
   if (!run) return "";
   const { pending, done, failed, runner, paused, stage, changedAt } = run;
   if (pending.length === 0) {
     const isNews = done.length + failed.length > 0 && Date.parse(at) - Date.parse(changedAt) < DAY_MILLIS;
     return (
-      isNews && html`ended on ${time(changedAt)}: ${counted(done.length, "host")} updated${failed.length ? `, ${failed.length} not` : ""}.`
+      isNews &&
+      html`ended on ${time(changedAt)}: ${counted(done.length, "host")} updated${failed.length ? `, ${failed.length} not updated` : ""}.`
     );
   }
-  if (!runner) return `${paused ? "is paused" : "has stopped"} before ${pending[0]}.`;
-  if (Date.parse(lead?.order?.at) > Date.parse(at)) return html`begins on ${time(lead.order.at)}.`;
+  if (!runner) return `${paused ? "is paused" : "has stopped"}. The next host is ${pending[0]}.`;
+  if (Date.parse(lead?.order?.at) > Date.parse(at)) return html`starts on ${time(lead.order.at)}.`;
   const counts = `${done.length} of ${done.length + failed.length + pending.length} done`;
-  return `${STAGES[stage]} ${pending[0]} (${counts})${paused ? ", and stops once the current host is back" : ""}.`;
+  return `${STAGES[stage]} ${pending[0]} (${counts})${paused ? ", and will pause after the current host" : ""}.`;
 }
 
 const hosts = ({ done, failed, pending, stage }, note) =>
   table(
-    "Hosts of the maintenance run",
+    "Hosts of the rolling update",
     ["Host", "State", "Note"],
     [
       ...done.map((node) => [hostLink(node), badge("Done"), ""]),
@@ -44,7 +50,7 @@ const lastUpdates = (updates) =>
     ["Host", "Last updated", "Missed update"],
     updates.map(({ node, updatedAt, missed }) => [
       hostLink(node),
-      updatedAt ? dateAndTime(updatedAt) : "not on record",
+      updatedAt ? dateAndTime(updatedAt) : "no update recorded",
       missed ? html`<span>${missed.dismissed ? badge("Dismissed", "idle") : badge("Missed")} ${plain(missed.why)}</span>` : "",
     ]),
   );
@@ -60,11 +66,11 @@ export function maintenance() {
   const values = Object.fromEntries(settings.map(({ name, value }) => [name, value]));
   const until = run?.runner && lead?.order?.until;
   // The dialogs open with the stored values, so their buttons wait for them.
-  return section("maintenance", "Maintenance", settings.length ? buttons(run, values) : nothing, [
+  return section("maintenance", "Rolling updates", settings.length ? buttons(run, values) : nothing, [
     html`<p class="muted">
-      ${run?.runner ? `It is led by ${run.runner}.` : "The cluster drains each host in turn, updates it, reboots it if need be, and takes it back."}
-      ${until ? html`No host is begun after ${time(until)}.` : nothing}
-      ${nextWindow ? html`The next window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
+      ${run?.runner ? `This rolling update is orchestrated by ${run.runner}.` : "A rolling update drains one host at a time, updates it, reboots it if necessary, and resumes it."}
+      ${until ? html`No host update starts after ${time(until)}.` : nothing}
+      ${nextWindow ? html`The next maintenance window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
     </p>`,
     run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead?.note ?? "") : nothing,
     hostUpdates.length ? lastUpdates(hostUpdates) : nothing,

@@ -28,7 +28,7 @@ function summary(snapshot, operation) {
 const steps = (operation) =>
   table(
     `Steps of ${operation.id}`,
-    ["VM", "State", "Move", "Blackout", "Took", "Note"],
+    ["VM", "State", "Migration", "Blackout", "Duration", "Note"],
     operation.steps.map((step) => [
       vmLink(step.vm),
       state(step.state),
@@ -62,6 +62,6 @@ export function operations(snapshot) {
   return html`
     ${maintenance()}
     <h2>Operations</h2>
-    ${all.length ? nothing : html`<p class="muted">None yet.</p>`}
+    ${all.length ? nothing : html`<p class="muted">No recent operations.</p>`}
     ${all.map(({ summary, operation }) => html`<article class="card">${summary()} ${operation ? details(operation) : nothing}</article>`)}`;
 }

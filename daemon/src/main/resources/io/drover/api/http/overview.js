@@ -8,7 +8,7 @@ import * as actions from "./actions.js";
 
 const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
 const openHost = (name) => link(`Open ${name}`, { view: "host", name });
-const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : link("The VMs", { view: "vms", sort: "-state" }));
+const openVm = (name) => (name ? link(`Open ${name}`, { view: "vm", name }) : link("View VMs", { view: "vms", sort: "-state" }));
 
 /** The buttons for a cause: by its remedy, or else by its kind. Each takes its subject. */
 const BY_REMEDY = {
@@ -20,9 +20,9 @@ const BY_REMEDY = {
   clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
 };
 const BY_KIND = {
-  drain_failed: (node) => [link("What stays", { view: "host", name: node }), actions.drain(node, "Drain again")],
+  drain_failed: (node) => [link("Remaining VMs", { view: "host", name: node }), actions.drain(node, "Drain again")],
   maintenance_failed: (node) => [openHost(node), actions.resume(node)],
-  update_missed: (node) => [link("Updates", { view: "operations" }), actions.dismissMissedUpdates(node)],
+  update_missed: (node) => [link("View updates", { view: "operations" }), actions.dismissMissedUpdates(node)],
   fencing_device: openHost,
   node_away: openHost,
   node_down: openHost,
@@ -37,15 +37,18 @@ const BY_KIND = {
   vm_unmonitored: openVm,
   vm_unprotected: openVm,
   vm_unsafe: openVm,
-  rule_broken: () => link("The rules", { view: "placement" }),
-  no_spare_room: () => link("Capacity", { view: "capacity" }),
+  rule_broken: () => link("View rules", { view: "placement" }),
+  no_spare_room: () => link("View capacity", { view: "capacity" }),
 };
 
 /** What no button can do stays in sight. */
-const IN_SIGHT = { start_host: "Start the host; it rejoins by itself.", check_host: "Check its power, its network and its agent." };
+const IN_SIGHT = {
+  start_host: "Start the host. It rejoins the cluster automatically.",
+  check_host: "Check the host's power, network and agent.",
+};
 
 function nextStep({ remedy, toDo, vmCount }, hasButton) {
-  if (remedy === "clear_faults") return vmCount ? "Drain it, and have it repaired." : "Have it repaired, and then clear its faults.";
+  if (remedy === "clear_faults") return vmCount ? "Drain the host and repair it." : "Repair the host, and then clear its faults.";
   return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
 }
 
@@ -54,7 +57,7 @@ function reason({ kind, subject, why, details }, { operations }) {
   if (kind === "update_missed" || kind === "conflicting_copy") return details[0];
   const drain = kind === "drain_failed" && operations.find((each) => each.kind === "Drain" && each.node === subject);
   const left = drain && drain.steps.find((step) => step.state === "Failed");
-  return left ? `${left.vm} stays: ${left.message}` : why;
+  return left ? `${left.vm} was not migrated: ${left.message}` : why;
 }
 
 /** Returns the reasons that the top of the page gives, so that a view need not repeat them. */
@@ -63,7 +66,7 @@ export const reasons = ({ causes, status }) => causes.map((cause) => reason(caus
 /** Warns if a cause's host has taken the last spare vote with it. */
 const lastVote = ({ subject }, { quorum }) =>
   quorum?.spare === 0 && quorum.voters.some(({ node, alive }) => node === subject && !alive)
-    ? " The loss of one more voter would stop the cluster."
+    ? " If one more voter fails, the cluster loses quorum."
     : "";
 
 function line(cause, snapshot) {
@@ -89,23 +92,23 @@ function line(cause, snapshot) {
     </li>`;
 }
 
-function verdict({ status, nodes, problems, guarded, unguarded, off, causes }) {
-  if (status.health === "NoCoordinator") return ["bad", "Nothing is being decided: the cluster has no coordinator."];
-  const care = `${counted(guarded, "VM")} protected${unguarded ? `, ${unguarded.toLocaleString("en")} not` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}`;
-  if (problems) return [causes[0].isCritical ? "bad" : "warn", `${counted(problems, "problem")} to look at. ${care}.`];
+function verdict({ status, problems, guarded, unguarded, off, causes }) {
+  if (status.health === "NoCoordinator") return ["bad", "The cluster has no coordinator, so it cannot fail over or migrate VMs."];
+  const care = `${counted(guarded, "VM")} highly available${unguarded ? `, ${unguarded.toLocaleString("en")} without failover` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}`;
+  if (problems) return [causes[0].isCritical ? "bad" : "warn", `${counted(problems, "problem")}. ${care}.`];
   if (unguarded && !guarded)
-    return ["warn", `Nothing is wrong, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not protected.`];
-  return ["good", `${unguarded || nodes.Paused ? "Nothing is wrong" : "All is well"}. ${care}.`];
+    return ["warn", `No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
+  return ["good", `No problems. ${care}.`];
 }
 
 function figures({ status, nodes, vms, outside, openNodes }) {
   const part = (count, all, noun) => (count === all ? "" : `${count.toLocaleString("en")} of `) + counted(all, noun);
-  const running = total(vms) ? part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM") + " running" : "no VM added";
+  const running = total(vms) ? part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM") + " running" : "no clustered VMs";
   return html`
     <p class="muted" id="figures">
-      ${part(nodes.Up ?? 0, total(nodes), "host")} in service · ${running}
-      ${outside ? html`· <a href="#discover">${outside.toLocaleString("en")} outside the cluster</a>` : nothing}
-      · ${status.coordinator} coordinates ${openNodes ? "· open to whoever reaches it" : nothing}
+      ${part(nodes.Up ?? 0, total(nodes), "node")} in service · ${running}
+      ${outside ? html`· <a href="#discover">${outside.toLocaleString("en")} unclustered</a>` : nothing}
+      · coordinator: ${status.coordinator} ${openNodes ? "· unauthenticated cluster" : nothing}
     </p>`;
 }
 
@@ -119,12 +122,12 @@ const adviceList = ({ status, problems }) => html`
 export function overview(snapshot) {
   const { status, problems, causes } = snapshot;
   const [mood, text] = verdict(snapshot);
-  const night = causes.some(({ kind }) => kind.startsWith("maintenance")) ? "" : progress(status);
+  const update = causes.some(({ kind }) => kind.startsWith("maintenance")) ? "" : progress(status);
   return html`
-    <section class="verdict ${mood}" aria-label="Verdict">
+    <section class="verdict ${mood}" aria-label="Cluster status">
       <p id="verdict" aria-live="polite">${text}</p>
       ${status.coordinator ? figures(snapshot) : nothing}
-      ${night ? html`<p id="night"><a href="#operations">Maintenance</a> ${night}</p>` : nothing}
+      ${update ? html`<p id="rolling-update">The <a href="#operations">rolling update</a> ${update}</p>` : nothing}
       ${
         problems
           ? html`<ul id="problems">

@@ -55,7 +55,7 @@ function draw() {
         ${Object.entries(TABS).map(([name, title]) => html`<a href="#${name}" aria-current=${name === tab ? "page" : nothing}>${title}</a>`)}
       </nav>
       <p class="contact ${live.isLost ? "bad" : "good"}" role="status">
-        ${live.isLost ? "No contact; this may be out of date" : snapshot ? `Live from ${snapshot.status.answeredBy}` : "Connecting"}
+        ${live.isLost ? "Disconnected: data may be outdated" : snapshot ? `Connected to ${snapshot.status.answeredBy}` : "Connecting"}
       </p>
       ${snapshot ? visitor(snapshot) : nothing}
     </header>

@@ -13,7 +13,7 @@ const ruleRow = ({ rule, holds, where, why }) => [
     .filter(Boolean)
     .join(", "),
   listed(rule.vms),
-  html`<span>${badge(holds ? "holds" : "broken", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
+  html`<span>${badge(holds ? "satisfied" : "violated", holds ? "good" : "bad")} ${[where, why].filter(Boolean).join("; ")}</span>`,
   actions.removeRule(rule.name),
 ];
 
@@ -34,23 +34,28 @@ export const placement = (snapshot, place) =>
       actions.addRule(),
       list(
         "List of rules",
-        ["Rule", "Keeps", "VMs", "State", "Action"],
+        ["Rule", "Type", "VMs", "State", "Action"],
         rules.map(ruleRow),
-        "None yet. A rule keeps VMs apart, or together.",
+        "No rules are defined. A rule keeps VMs apart (anti-affinity) or together (affinity).",
       ),
     ),
     section(
       "racks",
       "Racks",
       actions.setRack(),
-      list("List of racks", ["Rack", "Site", "Hosts", "Action"], racks.map(rackRow), "None yet. The hosts of a rack may fail together."),
+      list(
+        "List of racks",
+        ["Rack", "Site", "Hosts", "Action"],
+        racks.map(rackRow),
+        "No racks are defined. A rack is a fault domain: a group of hosts that can fail together.",
+      ),
     ),
     section("order", "Start order", actions.addStartOrder(), [
       list(
-        "VMs that wait",
+        "Start dependencies",
         ["VM", "Starts after", "Action"],
         snapshot.status.vms.map(orderRow),
-        "No VM waits for another. Higher priorities start first.",
+        "No start dependencies are defined. VMs with a higher priority start first.",
       ),
       pager(snapshot, place),
     ]),

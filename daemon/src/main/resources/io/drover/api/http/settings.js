@@ -1,4 +1,4 @@
-// Automatic action, the backup and the settings.
+// Automatic failover, the backup and the settings.
 import { html, nothing } from "./lit-html.js";
 import { badge, counted, refusal, section, table, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
@@ -11,7 +11,7 @@ let backupNews = nothing;
 async function backUp(cluster) {
   const { answer, problem } = await call("GetBackup", {});
   if (answer) save(`${cluster}-${today()}.backup`, "text/plain", answer.text);
-  backupNews = answer ? html`<p role="status">The backup has ${counted(answer.vms, "VM")}.</p>` : refusal(problem);
+  backupNews = answer ? html`<p role="status">The backup lists ${counted(answer.vms, "VM")}.</p>` : refusal(problem);
   redraw();
 }
 
@@ -20,12 +20,19 @@ const backup = ({ cluster }) =>
     "backup",
     "Backup",
     html`<button @click=${() => backUp(cluster)}>Download a backup</button>`,
-    html`<p class="muted">It has the list of VMs, the rules, the racks and the settings, but no disks and no keys.
-      To bring them back: <code>drover restore FILE</code></p> ${backupNews}`,
+    html`<p class="muted">A backup of the cluster database contains the list of VMs, the rules, the racks and the settings. It contains no disks or keys.
+      To restore a backup, run <code>drover restore FILE</code></p> ${backupNews}`,
   );
 
 /** By the beginning of their names. */
-const GROUPS = { maintenance: "Maintenance", failover: "Failover", health: "Health", placement: "Placement", "": "Moves", lease: "Leases" };
+const GROUPS = {
+  maintenance: "Rolling updates",
+  failover: "Failover",
+  health: "Health",
+  placement: "Placement",
+  "": "Migrations",
+  lease: "Leases",
+};
 
 const groupOf = ({ name }) => (Object.hasOwn(GROUPS, name.split(".")[0]) ? name.split(".")[0] : "");
 
@@ -44,7 +51,7 @@ function settingRow(setting) {
 const groups = ({ settings }) =>
   Object.entries(GROUPS).map(([group, title]) => {
     const rows = settings.filter((setting) => groupOf(setting) === group).map(settingRow);
-    const list = table("Settings: " + title, ["Setting", "Value", "Meaning", "Action"], rows);
+    const list = table("Settings: " + title, ["Setting", "Value", "Description", "Action"], rows);
     return rows.length ? section("settings-" + group, title, nothing, html`<div class="settings">${list}</div>`) : nothing;
   });
 
@@ -53,10 +60,10 @@ export function settings(snapshot) {
   return html`
     <section class="card" aria-labelledby="automatic">
       <div class="title">
-        <h2 id="automatic">Automatic action</h2> ${badge(isArmed ? "armed" : "disarmed", isArmed ? "good" : "warn")}
+        <h2 id="automatic">Automatic failover</h2> ${badge(isArmed ? "enabled" : "suspended", isArmed ? "good" : "warn")}
         <div class="buttons">${isArmed ? actions.disarm() : actions.arm()}</div>
       </div>
-      <p class="muted">A disarmed cluster fences, starts and moves nothing by itself.</p>
+      <p class="muted">While automatic failover is suspended, the cluster does not fence hosts, and does not start or migrate VMs by itself.</p>
     </section>
     ${backup(snapshot.status)}
     ${whenLoaded(load("GetConfig"), groups)}`;

@@ -5,7 +5,7 @@ import { call, load, redraw } from "./live.js";
 import { csv, save, today } from "./save.js";
 
 const DAY_MILLIS = 24 * 60 * 60 * 1000;
-const PERIODS = { 1: "The last day", 7: "The last week", 30: "The last 30 days", 365: "The last year" };
+const PERIODS = { 1: "Last 24 hours", 7: "Last 7 days", 30: "Last 30 days", 365: "Last 365 days" };
 const LEVELS = { Info: "All events", Warning: "Warnings and errors", Error: "Errors" };
 const BARS = 48;
 const LOADED_MAX = 2000;
@@ -99,7 +99,7 @@ export function timeline({ status }, place) {
       <div class="buttons">
         ${filter("Search events", anew)}
         ${select("Period", Object.entries(PERIODS), days, (days) => ({ ...anew, days }))}
-        ${select("Least level", Object.entries(LEVELS), least, (severity) => ({ ...anew, severity }))}
+        ${select("Minimum level", Object.entries(LEVELS), least, (severity) => ({ ...anew, severity }))}
         <button @click=${() => exportAll(status.cluster, query)}>Export as CSV</button>
       </div>
     </div>
@@ -114,8 +114,8 @@ export function timeline({ status }, place) {
       ({ events, silentNodes }) => html`
       <div class="card">
         ${chart(events, from, days)}
-        ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are counted. The export has all.</p>` : nothing}
-        ${silentNodes.length ? html`<p>No answer from ${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</p>` : nothing}
+        ${events.length === LOADED_MAX ? html`<p>Only the newest ${counted(LOADED_MAX, "event")} are shown. The export contains all events.</p>` : nothing}
+        ${silentNodes.length ? html`<p>No response from ${silentNodes.join(", ")}. Events that were not yet copied to other hosts are missing.</p>` : nothing}
       </div>
       ${list(events, place)}`,
     )}`;

@@ -1,6 +1,21 @@
-// One VM: its load, why it is where it is, what binds it, its outages and its events.
+// One VM: its load, why it is where it is, its placement constraints, its outages and its events.
 import { html, nothing } from "./lit-html.js";
-import { badge, duration, facts, hostLink, plain, section, sentence, size, stateOf, table, time, whenLoaded, words } from "./format.js";
+import {
+  PROTECTION_LEVELS,
+  badge,
+  duration,
+  facts,
+  hostLink,
+  plain,
+  section,
+  sentence,
+  size,
+  stateOf,
+  table,
+  time,
+  whenLoaded,
+  words,
+} from "./format.js";
 import { load } from "./live.js";
 import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
@@ -26,20 +41,21 @@ function about(vm, failover) {
   return facts({
     Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
     Since: vm.since && time(vm.since),
-    Care: [words(vm.care ?? "Protected"), vm.obstacle].filter(Boolean).join(": "),
+    "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], vm.obstacle].filter(Boolean).join(": "),
     "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : badge("no", "warn")),
     "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
     Priority: words(vm.priority),
     Restarts: vm.restarts,
-    "Preferred hosts": vm.spec.preferredOwners.join(", "),
-    "Possible hosts": vm.spec.possibleOwners.join(", "),
+    "Preferred owners": vm.spec.preferredOwners.join(", "),
+    "Possible owners": vm.spec.possibleOwners.join(", "),
     "Starts after": lines(vm.spec.startAfter),
-    Needs: lines(needs(vm.spec)),
+    Requires: lines(needs(vm.spec)),
     Disks: lines(vm.spec.disks.map((disk) => disk.path)),
     Switches: vm.spec.networks.join(", "),
-    "Last move": move && `${move.source} → ${move.target}, ${move.succeeded ? "blackout " + duration(move.blackout) : plain(move.reason)}`,
+    "Last migration":
+      move && `${move.source} → ${move.target}, ${move.succeeded ? "blackout " + duration(move.blackout) : plain(move.reason)}`,
   });
 }
 
@@ -58,12 +74,12 @@ const buttons = ({ vm, candidates, settings }) => [
 ];
 
 const why = ({ vm, sentences, candidates }) =>
-  section("why", "Why is it here?", nothing, [
+  section("why", "Placement", nothing, [
     sentences.map((text) => html`<p>${text.startsWith(vm.name) ? plain(text) : sentence(plain(text))}.</p>`),
-    vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Move to ${vm.move.target}"></progress>` : nothing,
+    vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration to ${vm.move.target}"></progress>` : nothing,
     table(
       "Hosts",
-      ["Host", "Could run it", "Why"],
+      ["Host", "Can run this VM", "Reason"],
       candidates.slice(0, HOSTS_LISTED).map((each) => [hostLink(each.node), each.possible ? "yes" : "no", plain(each.why)]),
     ),
   ]);
@@ -74,10 +90,10 @@ function replication(status) {
   return section("replication", "Hyper-V Replica", nothing, [
     table(
       "Replication",
-      ["Health", "Role", "State", "Peer", "Last copy", "Interval"],
+      ["Health", "Role", "State", "Peer", "Last synchronized", "Frequency"],
       [[replicationHealth(status), role, state.replaceAll("_", " "), peer, lastCopy(status) || "unknown", interval && duration(interval)]],
     ),
-    findings.map(({ text, remedy }) => html`<p>Found: ${text}.<br />${sentence(remedy)}</p>`),
+    findings.map(({ text, remedy }) => html`<p><b>Finding:</b> ${text}.<br /><b>To do:</b> ${remedy}</p>`),
   ]);
 }
 

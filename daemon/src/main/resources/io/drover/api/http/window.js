@@ -21,22 +21,22 @@ export function windowFields(stored) {
   const days = new Map(DAYS.map((each) => [each.slice(0, 3).toLowerCase(), each]));
   days.set("sat,sun", "Weekends").set("mon,tue,wed,thu,fri", "Weekdays").set("daily", "Every day");
   if (!days.has(day.toLowerCase())) days.set(day, day);
-  const weeks = [["", "Every week"], ...WEEKS.map((each) => [each, `Monthly, ${each} such day`]), ["never", "Never"]];
+  const weeks = [["", "Every week"], ...WEEKS.map((each) => [each, `Monthly, on the ${each} occurrence`]), ["never", "Never"]];
   const offsets = Array.from({ length: DAYS_LATER_MAX + 1 }, (_, count) => [String(count), String(count)]);
   const zones = [...new Set([zone, timeZone, "UTC", ...Intl.supportedValuesOf("timeZone")])];
   return [
     { name: "day", label: "Day", choices: [...days], value: day.toLowerCase() },
-    { name: "week", label: "How often", choices: weeks, value: week.toLowerCase() },
+    { name: "week", label: "Repeat", choices: weeks, value: week.toLowerCase() },
     {
       name: "daysLater",
-      label: "Days later",
+      label: "Offset in days",
       choices: offsets,
       value: daysLater,
-      hint: "Patch Tuesday is the 2nd Tuesday; 4 days later is a Saturday",
+      hint: "Patch Tuesday is the 2nd Tuesday; an offset of 4 gives the following Saturday",
     },
     { name: "zone", label: "Time zone", choices: zones.map((each) => [each, each]), value: zone },
-    { name: "from", label: "Begin at", type: "time", value: from.padStart(5, "0") },
-    { name: "until", label: "Begin no host after", type: "time", value: until.padStart(5, "0") },
+    { name: "from", label: "Start time", type: "time", value: from.padStart(5, "0") },
+    { name: "until", label: "End time", type: "time", hint: "a host update in progress still finishes", value: until.padStart(5, "0") },
   ];
 }
 
