@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -17,6 +18,7 @@ import io.drover.model.node.NodeState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -29,6 +31,7 @@ import java.util.function.Consumer;
 public final class StateWatch {
     private final Consumer<Reason> events;
     private final Map<String, Seen> seen = new ConcurrentHashMap<>();
+    private final Map<NodeId, Instant> returningSince = new HashMap<>();
     private VmStateChanges changes = new VmStateChanges();
     private HealthFindings found = HealthFindings.NONE;
 
@@ -43,8 +46,12 @@ public final class StateWatch {
     public void poll(ClusterView view) {
         Optional<Instant> now = isInheriting && view.epoch() > 1 ? Optional.empty() : Optional.of(view.now());
         isInheriting &= NodeStates.isSettling(view);
+        returningSince.keySet().retainAll(view.nodes().keySet());
         for (NodeView node : view.nodes().values()) {
             NodeState state = NodeStates.of(node, view);
+            if (isReturning(node.id(), state, view.now())) {
+                continue;
+            }
             // A proof is news whenever it comes; a first report is not.
             boolean isProvedNow = state == NodeState.DOWN && seen.containsKey("node/" + node.id());
             note("node/" + node.id(), state.name(), isProvedNow ? Optional.of(view.now()) : now)
@@ -66,6 +73,19 @@ public final class StateWatch {
         }
     }
 
+    /**
+     * The record of a returning node can be read before its session, so the node looks isolated for a moment. That is
+     * reported only if it lasts.
+     */
+    private boolean isReturning(NodeId node, NodeState state, Instant now) {
+        Seen before = seen.get("node/" + node);
+        if (state != NodeState.ISOLATED || before == null || !before.state().equals(NodeState.DOWN.name())) {
+            returningSince.remove(node);
+            return false;
+        }
+        return now.isBefore(returningSince.computeIfAbsent(node, unused -> now).plus(NodeStates.SILENCE));
+    }
+
     /** Returns when the subject entered its current state; empty if this coordinator found it so. */
     public Optional<Instant> since(String key) {
         return Optional.ofNullable(seen.get(key)).flatMap(Seen::since);
@@ -74,6 +94,7 @@ public final class StateWatch {
     /** Forgets everything, so that the next coordinator's first view does not count as a change. */
     public void clear() {
         seen.clear();
+        returningSince.clear();
         isInheriting = true;
         found = HealthFindings.NONE;
         changes = new VmStateChanges();
