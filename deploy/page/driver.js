@@ -103,8 +103,13 @@ export async function shows(selector, text) {
 }
 
 export async function confirm(verb) {
-  await page.locator("dialog").getByRole("button", { name: verb, exact: true }).click();
-  await page.locator("dialog").waitFor({ state: "hidden" });
+  const dialog = page.locator("dialog");
+  try {
+    await dialog.getByRole("button", { name: verb, exact: true }).click();
+    await dialog.waitFor({ state: "hidden" });
+  } catch (cause) {
+    throw new Error(`${verb} did not succeed: ${await dialog.locator(".preview").allInnerTexts()}`, { cause });
+  }
 }
 
 /** Returns the text of the file that a button saves. */

@@ -30,7 +30,7 @@ let returnedAt;
 
 const said = (text) => page.locator(".verdict").getByText(text);
 const offered = (name) => page.locator(".verdict :is(a, button)", { hasText: name });
-const row = (vm) => page.locator("tbody tr", { hasText: vm });
+const row = (vm) => page.locator("main tbody tr", { hasText: vm });
 const hostCard = (node, mood) => page.locator(`.host.${mood}[data-node=${node}]`);
 
 /** Reads a view on a phone and on a laptop, light and dark. `atOnce` are the elements that must be on the first screen. */

@@ -58,7 +58,10 @@ export function tellingOnce(atTheTop = []) {
   const told = atTheTop.map((text) => ({ text, vm: undefined }));
   return (vm, note) => {
     if (!note) return nothing;
-    const earlier = told.find(({ text }) => text === note || text.endsWith(" " + note));
+    // The same cause can block both a VM's migration and its failover, in differently punctuated messages.
+    const cause = note.split(": ").at(-1);
+    const hasSameCause = (each) => each.vm === vm && each.text.replaceAll(":", "").includes(cause);
+    const earlier = told.find((each) => each.text === note || each.text.endsWith(" " + note) || hasSameCause(each));
     if (!earlier) {
       told.push({ text: note, vm });
       return plain(note);
