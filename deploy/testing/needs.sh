@@ -150,6 +150,13 @@ needs_of() { # PART
             needs python3 python3
             wants_powershell=1
             ;;
+        procedures)
+            needs_node
+            needs ip iproute2
+            needs curl curl
+            needs openssl openssl
+            wants_powershell=1
+            ;;
         wine)
             needs_peers
             [[ $(uname -m) == x86_64 ]] || die "wine needs an x86-64 processor"

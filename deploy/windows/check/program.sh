@@ -26,6 +26,9 @@ case $name$line in
         printf 'Index: 0x%08x\n' 1 "$([[ -e $MACHINE/awake ]] && echo 0 || echo 1800)" 900
         ;;
     'shutdown.exe /r /t 10 /d p:2:17') echo 'reboot' >>"$STAND_IN/changes" ;;
+    # An update that needs a reboot, and that reboot. Linux reduces the exit code 3010 to 194.
+    'powershell.exe '*'/Update-DroverHost.ps1 -Here') exit 194 ;;
+    'powershell.exe '*'/Update-DroverHost.ps1 -Here -Reboot') touch "${6%/Drover/*}/reboot-requested" ;;
     'gpupdate.exe /target:computer') echo 'update policy' >>"$STAND_IN/changes" ;;
     'icacls.exe D:\vms /grant '*) printf '%s\n' "${@:3}" >>"$STAND_IN/folder-rights" ;;
     'prunsrv.exe //DS//drover-agent') rm "$MACHINE/service" && echo 'delete service' >>"$STAND_IN/changes" ;;
