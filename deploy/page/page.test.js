@@ -238,7 +238,7 @@ test("the history lists a week's events, and its export has no formula", async (
   await open("History");
   await page.getByLabel("Period").selectOption("Last 7 days");
   await shows(".axis", "7 days ago");
-  await shows("tbody", "has automatic failover suspended");
+  await shows("tbody", "has suspended automatic failover");
   await inspect("history");
   await page.getByLabel("Search events").fill("SUSPENDED onerror");
   await eventually(async () => assert.equal(await page.locator("tbody tr").count(), 1));

@@ -305,7 +305,7 @@ public final class RequestCodec {
         Map<String, String> values = new TreeMap<>(message.getValuesMap());
         String what = values.entrySet().stream()
                 .map(value -> value.getValue().isBlank()
-                        ? value.getKey() + " as by default"
+                        ? value.getKey() + " reset to its default"
                         : value.getKey() + "=" + value.getValue()
                                 + SizeText.warning(value.getValue(), SizeText.Gb.DECIMAL)
                                         .map(text -> " (" + text + ")")

@@ -93,12 +93,12 @@ class AdministrationLabTest {
     void disarmingIsShownAndEndsWhenAskedOrByItself() {
         assertEnds(USAGE, "needs a reason", "disarm");
         assertThat(done("disarm", "--reason", "switches"))
-                .contains("has automatic failover suspended: automatic fencing")
+                .contains("has suspended automatic failover: automatic fencing")
                 .contains("switches");
         Command.Result status = lab.drover("status");
         assertThat(status.code()).as(status.all()).isEqualTo(1);
         assertThat(status.out()).contains("Degraded, quorate, disarmed", "the cluster is disarmed (switches)");
-        assertThat(done("arm")).isEqualTo("cluster has automatic failover resumed\n");
+        assertThat(done("arm")).isEqualTo("cluster has resumed automatic failover\n");
         assertEnds(REFUSED, "automatic failover is already enabled", "arm");
         done("disarm", "--for", "2s", "--reason", "a moment");
         lab.awaitStatus("armed again by itself", answer -> answer.getHealth() == ClusterHealth.CLUSTER_HEALTH_HEALTHY);
@@ -113,7 +113,8 @@ class AdministrationLabTest {
         assertEnds(USAGE, "setting 'speed': unknown", "config", "set", "speed=9");
         assertThat(done("config", "get", "migrationsPerNode")).contains("value         3\n");
         assertThat(done("config", "set", "migrationsPerNode=", "retryDelay="))
-                .isEqualTo("cluster settings: migrationsPerNode as by default, retryDelay as by default\n");
+                .isEqualTo(
+                        "cluster settings: migrationsPerNode reset to its default, retryDelay reset to its default\n");
         assertThat(done("config", "get", "migrationsPerNode")).contains("value         2\n");
         assertThat(done("config", "set", "migrationsPerNode=2")).isEqualTo("no change was needed\n");
     }

@@ -49,7 +49,7 @@ public record RetirementFindings(
         } else if (successor.get() == FirstStart.REFUSED) {
             return hindrance(
                     "the VM cannot start from its new folder",
-                    "see \"Go back to the previous definition\" in docs/recovery.md");
+                    "see \"Go back to the previous configuration\" in docs/recovery.md");
         } else if (successor.get() == FirstStart.AWAITED && !stale.isHostNeeded()) {
             // If no other host starts the VM, this one has to, and its registration would prevent that.
             return hindrance("the VM has not yet started from its new folder", "");

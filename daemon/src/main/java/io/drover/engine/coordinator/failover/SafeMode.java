@@ -46,7 +46,7 @@ public final class SafeMode {
                         Severity.ERROR,
                         EventKind.SAFE_MODE,
                         Reason.CLUSTER,
-                        "has automatic failover suspended: " + why));
+                        "has suspended automatic failover: " + why));
         return true;
     }
 

@@ -35,7 +35,7 @@ public final class Arming {
                                     Severity.INFO,
                                     EventKind.ARMED,
                                     Reason.CLUSTER,
-                                    "has automatic failover resumed: the suspension has expired")
+                                    "has resumed automatic failover: the suspension has expired")
                             .by(Operation.SELF));
         }
     }
@@ -68,7 +68,7 @@ public final class Arming {
                 request.context(),
                 next,
                 Severity.WARNING,
-                "has automatic failover suspended" + until.map(Arming::until).orElse("")
+                "has suspended automatic failover" + until.map(Arming::until).orElse("")
                         + ": automatic fencing, starts and moves are off"
                         + (reason.isEmpty() ? "" : " (" + reason + ")"));
     }
@@ -86,7 +86,7 @@ public final class Arming {
                     "drover status");
         }
         FailoverPolicy next = view.settings().failover().rearmed().accepting(SafeMode.accepted(view));
-        return changed(view, request.context(), next, Severity.INFO, "has automatic failover resumed");
+        return changed(view, request.context(), next, Severity.INFO, "has resumed automatic failover");
     }
 
     private static Verdict changed(

@@ -140,7 +140,7 @@ class PolicyRequestsTest {
                 .isEqualTo("waiting for an operator: automatic failover is suspended (network work)");
         assertThat(cluster.told())
                 .containsExactly(
-                        "cluster has automatic failover suspended: automatic fencing, starts and moves are off (network work)");
+                        "cluster has suspended automatic failover: automatic fencing, starts and moves are off (network work)");
         // What an operator asks for is done.
         cluster.end(cluster.begin(Requests.start("vm3")));
         assertThat(cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2"))).state())
@@ -162,7 +162,7 @@ class PolicyRequestsTest {
         assertThat(cluster.settings().failover().armed()).isTrue();
         assertThat(cluster.settings().failover().armedAgainAt()).isEmpty();
         assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
-        assertThat(cluster.told()).contains("cluster has automatic failover resumed: the suspension has expired");
+        assertThat(cluster.told()).contains("cluster has resumed automatic failover: the suspension has expired");
     }
 
     @Test
