@@ -12,6 +12,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvFileSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Holds the documentation to the truth: its links lead somewhere, and the files and programs that it names exist. */
@@ -62,6 +63,15 @@ class DocsTest {
                 .filter(program -> !Files.isExecutable(Documentation.ROOT.resolve(program)))
                 .toList();
         assertThat(missing).as("programs called in %s that are not there", page).isEmpty();
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @CsvFileSource(resources = "/manual-questions.csv", delimiter = '|')
+    void aSearchForMicrosoftsTermsFindsTheAnswer(String question, String terms, Path page) {
+        String text = Documentation.prose(page).collect(Collectors.joining("\n"));
+        assertThat(terms.split(", ", -1))
+                .as(question)
+                .allMatch(term -> text.toLowerCase(Locale.ROOT).contains(term.toLowerCase(Locale.ROOT)), "in " + page);
     }
 
     private static boolean leadsSomewhere(Path page, String link) {
