@@ -110,7 +110,11 @@ public final class Fencing {
 
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node, String proof) {
-        return Reason.of(Severity.WARNING, EventKind.NODE_FENCED, node.id(), "is fenced: it runs no VMs: " + proof);
+        return Reason.of(
+                Severity.WARNING,
+                EventKind.NODE_FENCED,
+                node.id(),
+                "is fenced: it runs no highly available VMs: " + proof);
     }
 
     /** Returns the node's record with its incarnation marked as proved gone. */
