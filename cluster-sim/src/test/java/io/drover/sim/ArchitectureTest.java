@@ -58,7 +58,7 @@ class ArchitectureTest {
         "io.drover.coordination",
         "io.drover.hypervisor",
         "io.drover.hyperv.files",
-        "io.drover.hyperv.takeover"
+        "io.drover.hyperv.failover"
     };
 
     /** How the ports answer. These have no threads and do no I/O. */

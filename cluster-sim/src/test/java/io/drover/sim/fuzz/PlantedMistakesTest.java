@@ -30,14 +30,14 @@ class PlantedMistakesTest {
         return Stream.of(
                 mistake(
                         "an unknown error on the share selects an import in place",
-                        "hyperv.takeover.FailoverFiles",
+                        "hyperv.failover.FailoverFiles",
                         "switch (ShareFailures.kind(e))",
                         "switch (ShareFailures.kind(e) == ShareException.Kind.UNKNOWN ? ShareException.Kind.FULL : ShareFailures.kind(e))",
                         Profile.FILES,
                         500),
                 mistake(
                         "a registration that names no disks has no checkpoints to merge",
-                        "hyperv.takeover.FailoverFiles",
+                        "hyperv.failover.FailoverFiles",
                         "mark.ifPresent(found -> named.addAll(found.checkpointDisks()));",
                         "",
                         Profile.FILES,
@@ -171,14 +171,14 @@ class PlantedMistakesTest {
                         60),
                 mistake(
                         "a guard goes by names, and so misses a VM that was renamed",
-                        "model.ProtectedGuests",
+                        "model.vm.ProtectedGuests",
                         "byIdentifier.get(identifier.toUpperCase(Locale.ROOT))",
                         "byIdentifier.get(\"\")",
                         Profile.IDENTITIES,
                         500),
                 mistake(
                         "a guard takes a namesake for the VM",
-                        "model.ProtectedGuests",
+                        "model.vm.ProtectedGuests",
                         "entry(vm).orElseThrow().mayBe(identifier)",
                         "true",
                         Profile.IDENTITIES,
@@ -192,14 +192,14 @@ class PlantedMistakesTest {
                         500),
                 mistake(
                         "a guard without identifiers holds every guest",
-                        "model.ProtectedGuests",
+                        "model.vm.ProtectedGuests",
                         "public Optional<VmId> vmOf(VmId name, String identifier) {",
                         "public Optional<VmId> vmOf(VmId name, String identifier) { if (identifier.isEmpty()) return Optional.of(name);",
                         Profile.IDENTITIES,
                         500),
                 mistake(
                         "a host's shutdown moves a VM that somebody has saved",
-                        "model.VmRecord",
+                        "model.vm.VmRecord",
                         "isParked() || has(OutsideAct.Kind.SAVED)",
                         "isParked()",
                         Profile.MEMORY,
