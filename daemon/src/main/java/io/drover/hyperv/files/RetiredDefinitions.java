@@ -109,7 +109,7 @@ public final class RetiredDefinitions {
         }
     }
 
-    /** Returns whether a VM has been taken over at all. */
+    /** Returns whether a VM has ever failed over. */
     public boolean hasCopies(DefinitionPath definition) throws IOException {
         return !files.listIfAny(definition.copies()).isEmpty();
     }
@@ -127,6 +127,9 @@ public final class RetiredDefinitions {
         deleteOutdatedFiles(current);
         FirstStart.DONE.write(files, current);
         retireBefore(current);
+        if (current.isCopy() && !isUsed.test(current.original().folder())) {
+            restoreMarkOfOriginal(current);
+        }
         List<DefinitionPath> others = new ArrayList<>(List.of(current.original()));
         files.list(current.copies()).forEach(name -> others.add(current.inCopy(name)));
         List<Map.Entry<DefinitionPath, Superseded>> retired = new ArrayList<>();
@@ -145,6 +148,26 @@ public final class RetiredDefinitions {
                     && (i >= KEPT_MAX || mark.at().plus(KEPT_FOR).isBefore(clock.instant()))) {
                 delete(definition, acts);
             }
+        }
+    }
+
+    /** An agent that hung just before it tidied deletes its own definition's note when it wakes up after the failover. */
+    private void restoreMarkOfOriginal(DefinitionPath current) throws IOException {
+        DefinitionPath original = current.original();
+        if (Superseded.of(files, original).isPresent()
+                || files.listIfAny(original.machines()).isEmpty()) {
+            return;
+        }
+        DefinitionPath later = current;
+        for (int step = 0; step < DefinitionChain.LENGTH_MAX; step++) {
+            Optional<Origin> origin = Origin.of(files, later);
+            if (origin.isEmpty()) {
+                return;
+            } else if (origin.get().predecessor().is(original)) {
+                retireBefore(later, current, 1);
+                return;
+            }
+            later = origin.get().predecessor();
         }
     }
 

@@ -326,6 +326,18 @@ class FailoverFilesTest {
                 .isNotEqualTo(copy.file());
     }
 
+    @Test
+    void theOwnerRestoresANoteThatTheOldHostDeletedLate() throws IOException {
+        failOver();
+        failOver();
+        Files.delete(local(ORIGINAL.beside("superseded")));
+
+        files.tidy(vm, generation, folder -> false, (act, grounds) -> {});
+
+        assertThat(files.latest(vm.id(), ORIGINAL.file())).isEqualTo(vm.definition());
+        examine(ORIGINAL, false).requireRemovable();
+    }
+
     private DefinitionImport.Result copyDefinition(boolean mayRename, CopyMonitor monitor) {
         DefinitionImport.Result result = files.copyDefinition(
                 new DefinitionImport(vm, ++generation, false, mayRename), "HV2", Rehearsed.NEVER, monitor);
