@@ -44,6 +44,12 @@ final class MaintenanceRequests {
                     "it is too large (expected: at most " + Limits.NODES + " nodes, and texts of " + TEXT_MAX
                             + " characters)"));
         }
+        if (stored.filter(run -> wouldRunSecondUpdate(run, next)).isPresent()) {
+            return Verdicts.refused(
+                    what,
+                    "the cluster may still be running the update command on its current host",
+                    "stop it after that host, and then resume it: drover maintenance pause");
+        }
         Optional<String> objection = HostTurns.objectionToReboot(view, next);
         if (objection.isPresent()) {
             return Verdicts.refused("the reboot is not ordered", objection.get(), "drover maintenance status");
@@ -70,6 +76,14 @@ final class MaintenanceRequests {
                             .by(request.context().actor()));
         }
         return new Verdict.Accepted(round.together(Optional.empty()), Optional.empty(), Plan.EMPTY);
+    }
+
+    /** A terminal cannot see a command that an agent runs, and would start its own beside it. */
+    private static boolean wouldRunSecondUpdate(Maintenance stored, Maintenance next) {
+        return stored.runner().equals(Maintenance.CLUSTER)
+                && stored.stage() == Maintenance.Stage.WORKING
+                && !next.runner().isEmpty()
+                && !next.runner().equals(Maintenance.CLUSTER);
     }
 
     /** A run that is paused, given free or ended keeps its order and its note. A process that takes it up has neither. */

@@ -145,6 +145,23 @@ class MaintenanceOrdersTest {
     }
 
     @Test
+    void aTerminalCannotTakeOverWhileAnAgentRunsTheUpdateCommand() {
+        store(Maintenance.NONE
+                .followedBy(List.of(HV1))
+                .ledBy(Maintenance.CLUSTER)
+                .withStage(Maintenance.Stage.WORKING));
+        Maintenance forced = cluster.settings()
+                .maintenanceRun()
+                .orElseThrow()
+                .ledBy("a terminal")
+                .revised();
+
+        assertThat(cluster.refused(new Request.SetMaintenance(Requests.ADMIN, forced))
+                        .why())
+                .contains("still be running the update command");
+    }
+
+    @Test
     void aWindowWithSeveralDaysNeedsItsFeatureLevel() {
         Request daily = new Request.Configure(
                 Requests.DRY_RUN, settings -> settings.with(Map.of("maintenance.window", "daily 2-6am utc")), "window");
