@@ -86,10 +86,14 @@ public final class HealthWatch {
 
     private Map<NodeId, ProbeStatus> suspicions(List<NodeView> hosts, ClusterView view) {
         Map<NodeId, String> evidence = new TreeMap<>(blame.seen(view));
+        Set<NodeId> blamed = Set.copyOf(evidence.keySet());
         evidence.putAll(SlowStorage.of(hosts));
         Map<NodeId, ProbeStatus> suspicions = new HashMap<>();
         suspected.are(evidence.keySet(), view.now()).forEach((node, since) -> {
             boolean isDue = HealthPolicy.isOver(view.settings().health().emptyAfter(), since, view.now());
+            if (!isDue && !blamed.contains(node) && view.now().isBefore(since.plus(SlowStorage.TOLERATED))) {
+                return;
+            }
             suspicions.put(
                     node,
                     new ProbeStatus(

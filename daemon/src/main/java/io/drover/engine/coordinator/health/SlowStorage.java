@@ -11,6 +11,9 @@ import java.util.Map;
 
 /** Finds the hosts that read from a share far more slowly than the others. A fixed limit would blame them all. */
 final class SlowStorage {
+    /** A host that has just started reports its first read alone, which includes connecting to the share. */
+    static final Duration TOLERATED = Duration.ofSeconds(15);
+
     private static final Duration NOTICEABLE = Duration.ofMillis(200);
     private static final int TIMES = 10;
 

@@ -235,6 +235,14 @@ class StorageLossTest extends HealthFixture {
     }
 
     @Test
+    void aSlowFirstReadRaisesNoWarning() {
+        cluster.host("hv1").reaches(SHARE, ShareReach.reachedIn(Duration.ofMillis(900)));
+        cluster.ticks(10);
+
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
     void storageThatIsSlowForAllBlamesNobody() {
         cluster.hosts().values().forEach(host -> host.reaches(SHARE, ShareReach.reachedIn(Duration.ofSeconds(2))));
 
