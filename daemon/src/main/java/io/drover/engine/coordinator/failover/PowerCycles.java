@@ -22,7 +22,7 @@ import java.util.Optional;
  * Powers a host on again after the cluster has powered it off for being silent.
  *
  * <p>The decision is stored as a {@link PowerCycle} before the power-off is sent, so that the next coordinator can finish
- * it. It counts only if the device has reported power, so a host that was found off stays off. It is removed as soon as
+ * it. It counts only if the device has reported power, so a host that was found off stays off. It is removed once
  * the host has power again, so each power-off is undone once.
  */
 public final class PowerCycles {
@@ -135,12 +135,13 @@ public final class PowerCycles {
         return node.record().fencing() == FencingState.FENCED && PowerReadings.says(PowerState.OFF, node, view);
     }
 
-    /** A join does not end a cycle that is not confirmed yet, because the device may still carry out the command. */
+    /** Power does not end a cycle while the device may still carry out a power-off, which may have been sent twice. */
     private static boolean hasPower(NodeView node, PowerCycle cycle, ClusterView view) {
-        Instant from = cycle.isOff() ? cycle.since() : cycle.since().plus(OFF_WITHIN);
+        Instant from = cycle.since().plus(cycle.isOff() ? EvidenceCollector.OFF_TIMEOUT : OFF_WITHIN);
         return PowerReadings.saysAfter(PowerState.ON, from, node, view)
                 || (cycle.isOff()
                         ? node.record().fencing() != FencingState.FENCED
+                                && view.now().isAfter(from)
                         : SignsOfLife.last(node, view).filter(from::isBefore).isPresent());
     }
 

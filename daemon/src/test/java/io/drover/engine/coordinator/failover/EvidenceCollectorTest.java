@@ -192,10 +192,24 @@ class EvidenceCollectorTest {
         assertThat(firstStageStored(fencing(61))).contains(PowerCycle.Stage.WAS_ON);
     }
 
+    @Test
+    void aPowerCycleOutlastsARepeatedPowerOffThatMayStillTakeEffect() {
+        Optional<PowerCycle> off = Optional.of(new PowerCycle(second(60), PowerCycle.Stage.OFF));
+        collector.power(DEAD, second(62), second(62.5), PowerState.ON);
+        assertThat(nextStage(seen(63, FencingState.FENCED, 2, VOTERS), off)).contains(PowerCycle.Stage.OFF);
+
+        collector.power(DEAD, second(76), second(76.5), PowerState.ON);
+        assertThat(nextStage(seen(77, FencingState.FENCED, 2, VOTERS), off)).isEmpty();
+    }
+
     private static Optional<PowerCycle.Stage> firstStageStored(ClusterView view) {
+        return nextStage(view, Optional.empty());
+    }
+
+    private static Optional<PowerCycle.Stage> nextStage(ClusterView view, Optional<PowerCycle> stored) {
         TreeMap<NodeId, NodeView> nodes = new TreeMap<>(view.nodes());
-        NodeRecord undecided = nodes.get(DEAD).record().withPowerCycle(Optional.empty());
-        nodes.put(DEAD, new NodeView(undecided, Optional.empty(), Optional.empty()));
+        NodeRecord record = nodes.get(DEAD).record().withPowerCycle(stored);
+        nodes.put(DEAD, new NodeView(record, Optional.empty(), Optional.empty()));
         Round round = new Round(view.with().nodes(nodes).build());
         PowerCycles.advance(round);
         return round.node(DEAD).orElseThrow().powerCycle().map(PowerCycle::stage);
