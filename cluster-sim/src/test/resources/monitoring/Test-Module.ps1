@@ -44,7 +44,7 @@ Assert-Like 'nodes' (Get-DroverNode | Out-String -Width 200) '*Name*State*Free(G
 Assert-Like 'VMs of a node' (Get-DroverNode NODE1 | Get-DroverVM vm*).Name 'vm1 vm2'
 Assert-Like 'VMs of an empty node' @(Get-DroverVM -Node node2).Count '0'
 Assert-Like 'VM table' (Get-DroverVM vm1 | Out-String -Width 200) '*Memory(M)*vm1*Running*node1*16*'
-Assert-Like 'unknown name' (Get-Failure { Get-DroverVM vm9 }) "DroverUsage*no 'vm9'*"
+Assert-Like 'unknown name' (Get-Failure { Get-DroverVM vm9 }) "DroverUsage*'vm9' was not found*"
 
 # A drain.
 Assert-Like 'no -Drain' (Get-Failure { Suspend-DroverNode node1 }) '*Add -Drain*'
