@@ -91,7 +91,7 @@ class FencingRequestsTest {
         assertThat(cluster.nodeOf("vm1")).isNotEqualTo("hv3");
         assertThat(cluster.reasons())
                 .anyMatch(reason -> reason.actor().equals(java.util.Optional.of("admin"))
-                        && reason.text().contains("runs no VMs: confirmed dead by admin"));
+                        && reason.text().contains("runs no highly available VMs: confirmed dead by admin"));
     }
 
     @Test
