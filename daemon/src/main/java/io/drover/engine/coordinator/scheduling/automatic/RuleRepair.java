@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.placement.Affinity;
 import io.drover.engine.placement.Demand;
 import io.drover.engine.placement.Host;
@@ -194,7 +195,9 @@ public final class RuleRepair {
      */
     private static boolean repair(Round round, List<Host> hosts, SortedSet<VmId> component) {
         List<Repair.Step> steps = steps(round, hosts, component);
-        if (!steps.isEmpty() && !AutoMoves.rest(round, component)) {
+        if (!steps.isEmpty()
+                && !AutoMoves.rest(round, component)
+                && component.stream().noneMatch(vm -> isRejoining(round, vm))) {
             Repair.Step step = SpareCapacity.sparing(
                     round,
                     steps.get(0),
@@ -204,6 +207,19 @@ public final class RuleRepair {
             AutoMoves.begin(round, step.moves(), EventKind.MIGRATION, "the cluster's rules require it");
         }
         return !steps.isEmpty();
+    }
+
+    /**
+     * Returns whether a VM runs on a host that has rejoined and is about to claim it. The VM cannot move until then, so
+     * the best repair may not be among the choices yet.
+     */
+    private static boolean isRejoining(Round round, VmId vm) {
+        return round.vm(vm).orElseThrow().phase() instanceof Phase.Placed placed
+                && Reports.isHeard(round.view(), placed.owner())
+                && Reports.isRunningOn(round.view(), vm, placed.owner())
+                && round.node(placed.owner())
+                        .filter(node -> node.incarnation() != placed.incarnation())
+                        .isPresent();
     }
 
     private static List<Host> full(List<Host> hosts, Set<NodeId> spared) {
