@@ -151,7 +151,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
     boolean mayHaveStoppedVms() {
         return host().pause()
                 .flatMap(ClusterSnapshot.Pause::immovable)
-                .filter(choice -> choice == Immovable.SAVE || choice == Immovable.SHUT_DOWN)
+                .filter(Immovable::stopsVm)
                 .isPresent();
     }
 

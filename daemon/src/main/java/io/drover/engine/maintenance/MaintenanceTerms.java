@@ -28,8 +28,7 @@ public record MaintenanceTerms(DrainPolicy policy, Reboots reboots, int maxFailu
 
     /** Whether VMs that cannot leave run on until the command says that the host needs a reboot. */
     boolean stopsLate() {
-        return reboots == Reboots.ON_REQUEST
-                && (policy.immovable() == Immovable.SAVE || policy.immovable() == Immovable.SHUT_DOWN);
+        return reboots == Reboots.ON_REQUEST && policy.immovable().stopsVm();
     }
 
     /** Whether this command reboots the host. */

@@ -21,4 +21,9 @@ public enum Immovable {
             case SHUT_DOWN -> "is shut down until " + node + " is resumed";
         };
     }
+
+    /** Returns whether the VM stops running until its host is resumed. */
+    public boolean stopsVm() {
+        return this == SAVE || this == SHUT_DOWN;
+    }
 }

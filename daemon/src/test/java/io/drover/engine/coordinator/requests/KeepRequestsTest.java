@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Immovable;
+import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.Obstacle;
@@ -28,6 +31,8 @@ import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /** The VM runs on hv1, and hv2 has a copy of it. */
 class KeepRequestsTest {
@@ -99,6 +104,28 @@ class KeepRequestsTest {
         cluster.ticks(10);
 
         assertThat(cluster.host(HV1).isExecuting(DB)).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"SAVE", "SHUT_DOWN"})
+    void aDrainDoesNotStopAVmThatCouldNotStartAgain(Immovable immovable) {
+        cluster.put(cluster.vm("db").withSpec(Specs.fixed(cluster.vm("db").spec())));
+        reports(HV2, GuestState.RUNNING, ReplicationRole.PROMOTED);
+        Request.Drain drain = Requests.drain("hv1", immovable);
+
+        assertThat(((Verdict.Planned) cluster.ask(Requests.as(Requests.DRY_RUN, drain)))
+                        .plan()
+                        .blocked())
+                .extracting(Obstacle::kind)
+                .containsExactly(ObstacleKind.CONFLICTING_COPY);
+        assertThat(cluster.ask(drain)).isInstanceOf(Verdict.Accepted.class);
+        cluster.ticks(20);
+
+        assertThat(cluster.host(HV1).isExecuting(DB)).isTrue();
+        assertThat(cluster.view().operations().values()).singleElement().satisfies(operation -> {
+            assertThat(operation.state()).isEqualTo(OperationState.FAILED);
+            assertThat(operation.step(DB).orElseThrow().message()).contains("conflicting copy on hv2");
+        });
     }
 
     @Test

@@ -92,8 +92,10 @@ public final class MovePreview {
         List<Obstacle> all = new ArrayList<>();
         List<String> notes = new ArrayList<>();
         for (Obstacle obstacle : plan.blocked()) {
-            if (operation.policy().immovable() == Immovable.FAIL) {
-                all.add(obstacle);
+            Optional<Obstacle> objection =
+                    obstacle.vm().flatMap(round::vm).flatMap(vm -> MovePlanner.objectionToStop(operation, vm));
+            if (operation.policy().immovable() == Immovable.FAIL || objection.isPresent()) {
+                all.add(objection.orElse(obstacle));
             } else {
                 notes.add(obstacle.vm().orElseThrow() + " "
                         + operation.policy().immovable().outcome(node) + ", because it cannot leave: "

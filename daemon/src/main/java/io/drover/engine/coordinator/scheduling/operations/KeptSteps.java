@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.operations;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.MovePlanner;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
@@ -21,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Saves, shuts down or just leaves the VMs that a drain could not move, as its {@link Immovable} says. That waits until
- * all other moves have ended, so that they stand still as briefly as possible.
+ * all other moves have ended, so that they are down as briefly as possible.
  */
 final class KeptSteps {
 
@@ -39,7 +40,9 @@ final class KeptSteps {
                 .filter(vm -> !ShutdownRules.isOverridden(round, drain, vm.id()))
                 .filter(vm -> vm.phase() instanceof Phase.Placed placed
                         && placed.owner().equals(node))
-                .map(vm -> begin(round, drain, step, vm))
+                .map(vm -> MovePlanner.objectionToStop(drain, vm)
+                        .map(obstacle -> step.saying(obstacle.why(), obstacle.remedy()))
+                        .orElseGet(() -> begin(round, drain, step, vm)))
                 .orElse(step));
     }
 

@@ -111,6 +111,13 @@ public final class MovePlanner {
         return new Target(chosen.target(), chosen.why());
     }
 
+    /** Returns why a drain must not save or shut down a VM that cannot leave: the VM could not be started again. */
+    public static Optional<Obstacle> objectionToStop(Operation drain, VmRecord vm) {
+        return drain.policy().immovable().stopsVm() && vm.isBlockedByCopy()
+                ? Optional.of(Obstacles.conflictingCopy(vm))
+                : Optional.empty();
+    }
+
     /** Returns a VM as the target of a step has to take it. */
     public static VmSpec moving(VmSpec vm, OperationStep step) {
         return vm.takingAlong(step.storage()).arrivingBy(step.kind());
