@@ -44,7 +44,7 @@ public record MaintenanceView(GetConfigResponse config, Instant now, ZoneId zone
                     i == 0 ? progress(run) : "");
         }
         List<String> lines =
-                new ArrayList<>(table.isEmpty() ? List.of("no rolling update has been started") : table.lines(colours));
+                new ArrayList<>(table.isEmpty() ? List.of("no rolling update is in progress") : table.lines(colours));
         if (config.hasNextWindow()) {
             lines.add("the next maintenance window opens at " + Quantities.date(config.getNextWindow(), zone));
         }

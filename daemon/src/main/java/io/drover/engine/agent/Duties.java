@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -228,7 +229,7 @@ public final class Duties {
             return new Duty.Store(
                     counted.stopped(self),
                     EventKind.VM_GIVEN_BACK,
-                    "is given back: " + why + "; failed " + failures + " times on " + self);
+                    "is given back: " + why + "; failed " + Summaries.times(failures) + " on " + self);
         }
         return new Duty.Store(counted, event, why);
     }

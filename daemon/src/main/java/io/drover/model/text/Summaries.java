@@ -21,6 +21,11 @@ public final class Summaries {
         return names.isEmpty() ? "none" : names.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
+    /** Says how often something happened: {@code once}, {@code 3 times}. */
+    public static String times(long count) {
+        return count == 1 ? "once" : count + " times";
+    }
+
     /** Cuts a text that has more characters than the limit, and marks the cut. */
     public static String cut(String text, int limit) {
         return text.length() <= limit ? text : text.substring(0, limit) + " ...";

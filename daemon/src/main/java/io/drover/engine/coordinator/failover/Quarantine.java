@@ -10,6 +10,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.settings.FailoverPolicy;
+import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
@@ -84,7 +85,7 @@ public final class Quarantine {
                         EventKind.NODE_QUARANTINED,
                         record.id(),
                         "is quarantined for " + policy.quarantineDuration().toMinutes() + " minutes: it failed "
-                                + recent(record, view) + " times within "
+                                + Summaries.times(recent(record, view)) + " within "
                                 + policy.quarantineWindow().toMinutes()
                                 + " minutes (limit: " + policy.quarantineAfter()
                                 + "); 'drover node clear-quarantine " + record.id() + "' ends it"));

@@ -16,6 +16,7 @@ import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.UnmanagedGuests;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -164,7 +165,8 @@ final class FencingRequests {
         if (!NodeStates.isQuarantined(record, view.now())) {
             return Verdicts.refused(
                     "node '" + record.id() + "' is not taken out of quarantine",
-                    "it is not quarantined; it failed " + record.departures().size() + " times recently",
+                    "it is not quarantined; it failed "
+                            + Summaries.times(record.departures().size()) + " recently",
                     "drover node show " + record.id());
         }
         return Verdicts.put(

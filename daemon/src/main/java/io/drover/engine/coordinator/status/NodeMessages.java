@@ -10,6 +10,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
+import io.drover.model.text.Summaries;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,7 +30,8 @@ public final class NodeMessages {
                 parts.add(NodeStates.isWithoutLease(node) ? "holds no lease" : "waiting for its first report");
             case DOWN -> parts.add(down(node.record(), view));
             case QUARANTINED ->
-                parts.add("failed " + node.record().departures().size() + " times recently; accepts no VMs until "
+                parts.add("failed " + Summaries.times(node.record().departures().size())
+                        + " recently; accepts no VMs until "
                         + node.record()
                                 .quarantinedUntil()
                                 .map(until ->
