@@ -28,8 +28,10 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}) {
     foreach ($step in $own) {
         foreach ($on in $step.On -eq 'each host' ? $founders : $step.On) {
             $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
-            # Without a terminal, nobody can confirm the fencing.
-            $command = $command -replace '^drover node fence .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
+            # Without a terminal, nobody can confirm these.
+            $command = $command -replace '^drover (node fence|quorum force) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
+            # The examples of rules name their VMs by role.
+            $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace ' web1 cache1$', ' vm02 vm03'
             Invoke-Line $command $on | Tee-Object -Variable printed
             @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
             $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
@@ -206,6 +208,31 @@ function Test-Shutdown {
     Wait-Running $vmCount
 }
 
+function Test-Adoption {
+    drover vm remove vm03
+    Wait-Until 'vm03 has left the cluster' { 'vm03' -notin (Read-Status).vms.name }
+    Invoke-Procedure 'vms: Make a VM highly available' @{ 'drover vm add*' = { Wait-Healthy } }
+}
+
+function Test-Backup {
+    Invoke-Procedure 'placement: Affinity and anti-affinity rules'
+    Invoke-Procedure 'recovery: Back up the cluster database'
+    drover rules remove shop
+    Invoke-Procedure 'recovery: Restore the cluster database'
+    # Removing a rule fails unless it exists.
+    'shop', 'dc-apart' | ForEach-Object { drover rules remove $_ }
+}
+
+function Test-ForcedQuorum {
+    Stop-Machine hv4
+    Wait-Until 'the cluster has no quorum' {
+        $null = & "$package/bin/drover.cmd" status 2>&1
+        $LASTEXITCODE -eq 4
+    }
+    Invoke-Procedure 'recovery: Force quorum'
+    Wait-Running $vmCount hv1
+}
+
 $steps = @(Read-Steps)
 $directory.Computers.hv4 = @{ DistinguishedName = 'CN=hv4'; 'msDS-AllowedToDelegateTo' = @(); TrustedToAuthForDelegation = $false }
 4, 5 | ForEach-Object { $directory.Addresses["hv$_.corp.example"] = "192.0.2.1$_" }
@@ -216,6 +243,8 @@ try {
     Wait-Emulator
     Set-Location $package
     Test-Installation
+    Test-Adoption
+    Test-Backup
     Test-Fencing
     Test-Drain
     Test-Update
@@ -224,6 +253,7 @@ try {
     Test-Renaming
     Test-Eviction
     Test-Shutdown
+    Test-ForcedQuorum
     if ($missed = $steps | Where-Object { -not $_.HasRun }) { throw "No test runs these procedures: $($missed.Procedure | Get-Unique)" }
     "ok      all $($steps.Count) commands of the manual's procedures work"
 } finally {

@@ -484,7 +484,7 @@ Test-Case 'it keeps the data if the service stays or the guard runs' {
     $env:FAILING = $null
     $lock = [System.IO.File]::Open("$data/guard/guard.lock", 'Open', 'Write', 'ReadWrite, Delete')
     try {
-        Assert-Failure { Uninstall @{ RemoveData = $true } } '*watchdog process is still monitoring*'
+        Assert-Failure { Uninstall @{ RemoveData = $true } } '*watchdog process is still active*'
     } finally {
         $lock.Dispose()
     }
