@@ -5,9 +5,11 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.model.node.FencingState;
 import io.drover.model.node.PowerState;
 import io.drover.model.node.VoterSet;
 import java.time.Instant;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -71,16 +73,20 @@ final class LostMajority {
         }
         return members(view)
                 .filter(node -> !node.record().witness() && !VoterChoice.isLeaving(node.id(), view))
-                .findFirst()
+                // A host that is being fenced may be about to lose power.
+                .min(Comparator.comparing(node -> node.record().fencing() != FencingState.CLEAR))
                 .map(first -> new Voters.Change(
                         voters.forcedTo(first.id()),
                         "are reset to " + first.id() + ", because too many of these are down: "
                                 + Voters.names(voters.members())));
     }
 
-    /** A silent member would keep the new set from becoming known. One with a lease would lose it without warning. */
+    /**
+     * A silent member would keep the new set from becoming known. One with a lease would lose it without warning. A member
+     * that is being fenced is no obstacle: it cannot rejoin until there is a voter to revoke its lease.
+     */
     private static boolean isReady(NodeView node, ClusterView view) {
-        return VoterChoice.isAlive(node.id(), view) && NodeStates.isWithoutLease(node);
+        return NodeStates.isHeard(node, view.now()) && NodeStates.isWithoutLease(node);
     }
 
     private static boolean applies(ClusterView view) {
