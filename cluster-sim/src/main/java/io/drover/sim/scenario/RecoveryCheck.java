@@ -167,8 +167,10 @@ final class RecoveryCheck {
                 boolean hasVoters = hasMajority(unaided.withTheirState(voters.members()), voters.members(), dead)
                         && (voters.known()
                                 || hasMajority(unaided.withTheirState(voters.previous()), voters.previous(), dead));
+                // No fencing device can show that a duplicate agent on an unknown machine has stopped.
                 boolean canReplaceVoters = !hasMajority(voters.members(), voters.members(), dead)
-                        && dead.stream().allMatch(unaided.devices()::hasDevice);
+                        && dead.stream().allMatch(unaided.devices()::hasDevice)
+                        && cluster.namesakes().takenNames().isEmpty();
                 boolean isSpared = (hasVoters || canReplaceVoters)
                         && hasMajority(servers, servers, dead)
                         && cluster.plan().nodes().stream()

@@ -48,8 +48,13 @@ public final class Namesakes {
 
     /** Returns the unfenced nodes whose names were last held by duplicate agents that have since been stopped. */
     public List<NodeId> ended() {
+        return namesakes.isEmpty() ? takenNames() : List.of();
+    }
+
+    /** Returns the unfenced nodes whose names were last held by duplicate agents. */
+    public List<NodeId> takenNames() {
         return cluster.world().ensemble().truth(RecordKind.NODES).stream()
-                .filter(node -> node.fencing() != FencingState.FENCED && isCopy(node.home()) && namesakes.isEmpty())
+                .filter(node -> node.fencing() != FencingState.FENCED && isCopy(node.home()))
                 .map(NodeRecord::id)
                 .toList();
     }
