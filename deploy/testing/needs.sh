@@ -150,7 +150,7 @@ needs_of() { # PART
             needs python3 python3
             wants_powershell=1
             ;;
-        procedures)
+        procedures-*)
             needs_node
             needs ip iproute2
             needs curl curl

@@ -7,7 +7,8 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
-    printf '%s\n' extended search clusters samba page situations login scripts procedures quickstart quickstart-hyperv
+    printf '%s\n' extended search clusters samba page situations login scripts procedures-hosts procedures-vms \
+        quickstart quickstart-hyperv
     upgrade_parts | sed -n '$p'
 }
 
@@ -192,7 +193,7 @@ run_part() { # PART
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
         login) build && deploy/check-page --login ;;
         scripts) build && run_scripts ;;
-        procedures) build && deploy/check-procedures ;;
+        procedures-*) build && deploy/check-procedures "${1#procedures-}" ;;
         wine) build && run_wine ;;
         quickstart) deploy/quickstart --check ;;
         quickstart-hyperv) deploy/quickstart --hyperv --check ;;

@@ -6,13 +6,14 @@ New-Package
 Reset-Directory
 $machines = @{}
 $joins = @{}
+$expectedExitCode = 0
 
 function drover {
     # The shell merges both streams in the order in which a terminal would show them.
     $lines = sh -c 'exec "$0" "$@" 2>&1' "$package/bin/drover.cmd" @args
     $lines
     $isDegraded = $args[0] -eq 'status' -and $LASTEXITCODE -eq 1
-    if ($LASTEXITCODE -ne 0 -and -not $isDegraded) { throw "drover exited with ${LASTEXITCODE}: $($lines -join "`n")" }
+    if ($LASTEXITCODE -ne $expectedExitCode -and -not $isDegraded) { throw "drover exited with ${LASTEXITCODE}: $($lines -join "`n")" }
 }
 
 function Use-Host([string] $Name) {

@@ -1,5 +1,5 @@
-// Emulates the Redfish BMCs of hv1 to hv3, at 127.84.1.N, for Follow-Procedures.ps1. A host is off while its folder has
-// the file "off". A reset request creates a file such as "ForceOff-requested" there, and the test carries it out.
+// Emulates the Redfish BMCs of hv1 to hv3, at 127.84.1.N, for Follow-HostProcedures.ps1. A host is off while its folder
+// has the file "off". A reset request creates a file such as "ForceOff-requested" there, and the test carries it out.
 import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { createServer } from "node:https";
 import { json } from "node:stream/consumers";

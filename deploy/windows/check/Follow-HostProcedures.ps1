@@ -1,44 +1,7 @@
-# Runs every command that ends in "# on HOST" in the manual's task pages, and checks the result of each procedure.
-# deploy/check-procedures starts this, with an empty folder in $env:STAND_IN.
+# Follows the manual's procedures for hosts, and checks the result of each.
 $ErrorActionPreference = 'Stop'
-. "$PSScriptRoot/Manual.ps1"
-$docs = "$PSScriptRoot/../../../docs"
-$founders = 'hv1', 'hv2', 'hv3'
+. "$PSScriptRoot/Procedures.ps1"
 $hosts = $founders + 'hv4', 'hv5'
-$vmCount = 3
-
-function Read-Steps {
-    foreach ($page in Get-ChildItem "$docs/*.md" | Where-Object Name -notlike 'start-*') {
-        switch -Regex -File $page {
-            '^#+ (.*)' { $heading = $Matches[1] }
-            '^ *(\S.*?) +# on (each host|dc1|hv\d)$' {
-                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $Matches[1]; On = $Matches[2]; HasRun = $false }
-            }
-        }
-    }
-}
-
-# $After maps a command pattern to the checks and manual actions that follow that command.
-function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}) {
-    "== $Procedure"
-    $own = @($steps | Where-Object Procedure -eq $Procedure)
-    foreach ($pattern in @($After.Keys) + '?*') {
-        if (-not (@($own.Command) -like $pattern)) { throw "'$Procedure' has no command like $pattern" }
-    }
-    foreach ($step in $own) {
-        foreach ($on in $step.On -eq 'each host' ? $founders : $step.On) {
-            $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
-            # Without a terminal, nobody can confirm these.
-            $command = $command -replace '^drover (node fence|quorum force) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
-            # The examples of rules name their VMs by role.
-            $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace ' web1 cache1$', ' vm02 vm03'
-            Invoke-Line $command $on | Tee-Object -Variable printed
-            @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
-            $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
-        }
-        $step.HasRun = $true
-    }
-}
 
 function Restart-Service([Parameter(Mandatory)] [string] $Name) {
     Stop-Service $Name
@@ -60,23 +23,6 @@ function Rename-Computer([Parameter(Mandatory)] [string] $NewName, [string] $Dom
     }
 }
 
-function Stop-Machine([string] $Name) {
-    Send-Control 'power-off' @{ host = $Name }
-    Stop-Agent $Name
-    Set-Content "$env:STAND_IN/$Name/off" ''
-}
-
-function Start-Machine([string] $Name) {
-    Use-Host $Name
-    Remove-Item "$env:MACHINE/off"
-    # All hosts share this kernel, so the agent notices a reboot only by the loss of its files in memory.
-    $inMemory = (Get-Content "$env:MACHINE/Drover/data/guard/deadlines") -replace '^[^/]*'
-    Remove-Item "$inMemory/boot-id"
-    Send-Control 'power-on' @{ host = $Name }
-    $null = & "$package/bin/prunsrv.exe" '//ES//drover-agent'
-    Use-Host hv1
-}
-
 function Start-Bmc {
     Set-Content "$env:STAND_IN/bmc.password" 'test-only'
     openssl req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=bmc -keyout "$env:STAND_IN/bmc.key" `
@@ -91,44 +37,6 @@ function Add-FencingSection {
         install -m 600 "$env:STAND_IN/bmc.password" "$env:STAND_IN/bmc-ca.pem" $folder
         Add-Content "$folder/agent.yaml" ($section -replace '(?m)^   ' -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1')
     }
-}
-
-# Polling over HTTP leaves more processor time to the agents than starting the command does.
-function Read-Status {
-    $credentials = "$env:MACHINE/Drover/data/tls/admin.pem"
-    $url = "https://127.84.0.$($env:COMPUTERNAME -replace '\D'):7480/status.json"
-    curl --silent --fail --max-time 20 --noproxy $([uri]::new($url).Host) --cert $credentials --cacert $credentials $url | ConvertFrom-Json
-}
-
-function Get-Node([string] $Name) { (Read-Status).nodes | Where-Object name -eq $Name }
-
-function Wait-State([string] $Name, [string] $State) { Wait-Until "$Name is $State" { (Get-Node $Name).state -eq $State } }
-
-function Wait-Healthy {
-    Wait-Until 'the cluster is healthy, and every VM could fail over' {
-        $status = Read-Status
-        $status.health -eq 'Healthy' -and @($status.vms | Where-Object { $_.failover.possible }).Count -eq $vmCount
-    }
-}
-
-function Wait-Running([int] $Count, [string[]] $Among = $hosts) {
-    Wait-Until "$Count VMs run on $Among" { @($Among | ForEach-Object { Get-Running $_ }).Count -eq $Count }
-}
-
-function Wait-Members([string] $Names) {
-    Use-Host hv1
-    Wait-Until "the nodes are $Names" { "$((Read-Status).nodes.name | Sort-Object)" -eq $Names }
-}
-
-function Assert-Restarts([int] $Count) {
-    $truth = Invoke-RestMethod -NoProxy (Get-ControlUrl 'truth')
-    $restarts = ([regex]::Matches($truth, '(?<= restarts )\d+').Value | Measure-Object -Sum).Sum
-    if ($truth -match 'DOUBLE|LOST' -or $restarts -ne $Count) { throw "Expected $Count restarts and no damage: $truth" }
-}
-
-function Test-Installation {
-    Invoke-Procedure 'install: Install on Windows' @{ 'drover vm add*' = { Wait-Healthy } }
-    Wait-Members 'hv1 hv2 hv3'
 }
 
 function Test-Fencing {
@@ -208,21 +116,6 @@ function Test-Shutdown {
     Wait-Running $vmCount
 }
 
-function Test-Adoption {
-    drover vm remove vm03
-    Wait-Until 'vm03 has left the cluster' { 'vm03' -notin (Read-Status).vms.name }
-    Invoke-Procedure 'vms: Make a VM highly available' @{ 'drover vm add*' = { Wait-Healthy } }
-}
-
-function Test-Backup {
-    Invoke-Procedure 'placement: Affinity and anti-affinity rules'
-    Invoke-Procedure 'recovery: Back up the cluster database'
-    drover rules remove shop
-    Invoke-Procedure 'recovery: Restore the cluster database'
-    # Removing a rule fails unless it exists.
-    'shop', 'dc-apart' | ForEach-Object { drover rules remove $_ }
-}
-
 function Test-ForcedQuorum {
     Stop-Machine hv4
     Wait-Until 'the cluster has no quorum' {
@@ -233,7 +126,6 @@ function Test-ForcedQuorum {
     Wait-Running $vmCount hv1
 }
 
-$steps = @(Read-Steps)
 $directory.Computers.hv4 = @{ DistinguishedName = 'CN=hv4'; 'msDS-AllowedToDelegateTo' = @(); TrustedToAuthForDelegation = $false }
 4, 5 | ForEach-Object { $directory.Addresses["hv$_.corp.example"] = "192.0.2.1$_" }
 Copy-Item "$PSScriptRoot/program.sh" "$env:STAND_IN/System32/powershell.exe"
@@ -243,8 +135,6 @@ try {
     Wait-Emulator
     Set-Location $package
     Test-Installation
-    Test-Adoption
-    Test-Backup
     Test-Fencing
     Test-Drain
     Test-Update
@@ -254,8 +144,7 @@ try {
     Test-Eviction
     Test-Shutdown
     Test-ForcedQuorum
-    if ($missed = $steps | Where-Object { -not $_.HasRun }) { throw "No test runs these procedures: $($missed.Procedure | Get-Unique)" }
-    "ok      all $($steps.Count) commands of the manual's procedures work"
+    'ok      the procedures for hosts work'
 } finally {
     $hosts | ForEach-Object { Stop-Agent $_ }
     $servers | ForEach-Object { $_.Kill($true) }

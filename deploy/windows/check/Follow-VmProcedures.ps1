@@ -1,0 +1,144 @@
+# Follows the manual's procedures for VMs, and checks the result of each.
+$ErrorActionPreference = 'Stop'
+. "$PSScriptRoot/Procedures.ps1"
+$hosts = $founders
+
+function Add-ClusterVirtualMachineRole([Parameter(Mandatory)] [string] $VMName) {
+    Send-Control 'cluster/role' @{ vm = $VMName; host = $env:COMPUTERNAME.ToLower() }
+}
+
+function Get-ClusteredVm([string] $Name) { (Read-Status).vms | Where-Object name -eq $Name }
+
+function Get-Registration([string] $Name, [string[]] $Among = $hosts) {
+    $Among | ForEach-Object { Get-EmulatedVm $_ } | Where-Object Name -eq $Name
+}
+
+# The emulator removes a VM only as the first half of a restore. The second half would come after this test.
+function Remove-Registration([string] $Name, [string] $On) { Send-Control 'vm/restore' @{ vm = $Name; host = $On; seconds = 86400 } }
+
+function Wait-RunningFrom([string] $Name, [string] $Folder) {
+    Wait-Until "$Name runs from $Folder only" {
+        $running = @(Get-Registration $Name | Where-Object State -eq 'Running')
+        $running.Count -eq 1 -and $running.Path -like $Folder -and (Get-ClusteredVm $Name).state -eq 'Running'
+    }
+}
+
+function Test-StatusText([string] $Pattern) { (Read-Status | ConvertTo-Json -Depth 10) -match $Pattern }
+
+function Test-Adoption {
+    drover vm remove vm03
+    Wait-Until 'vm03 has left the cluster' { 'vm03' -notin (Read-Status).vms.name }
+    Invoke-Procedure 'vms: Make a VM highly available' @{ 'drover vm add*' = { Wait-Healthy } }
+}
+
+function Test-Backup {
+    Invoke-Procedure 'placement: Affinity and anti-affinity rules'
+    Invoke-Procedure 'recovery: Back up the cluster database'
+    drover rules remove shop
+    Invoke-Procedure 'recovery: Restore the cluster database'
+    # Removing a rule fails unless it exists.
+    'shop', 'dc-apart' | ForEach-Object { drover rules remove $_ }
+}
+
+function Test-TestFailover {
+    Invoke-Procedure 'hyperv: Test failover'
+    Wait-Running 1 hv1
+    Assert-Restarts 0
+}
+
+function Test-Confirmation {
+    drover disarm --reason 'the cluster must not fence hv3 itself'
+    Stop-Machine hv3
+    Wait-Until 'hv3 can be confirmed' {
+        $null = & "$package/bin/drover.cmd" node confirm-dead hv3 --reason test --dry-run 2>&1
+        $LASTEXITCODE -eq 0
+    }
+    Invoke-Procedure 'recovery: Confirm that a host is off'
+    drover arm
+    Wait-RunningFrom vm03 '\\fs\vms\vm03\drover\*'
+    Assert-Restarts 1
+    Start-Machine hv3
+    Wait-Until 'hv3 has removed its stale registration' { -not (Get-Registration vm03 hv3) }
+    Wait-Healthy
+}
+
+function Test-VmRestore {
+    $owner = (Get-ClusteredVm vm03).node
+    Invoke-Procedure 'recovery: Restore a VM after a failover' @{
+        'drover vm stop*' = {
+            Remove-Registration vm03 $owner
+            Send-Control 'vm/create' @{ vm = 'vm03'; host = $owner; on = $false }
+        }
+    }
+    Wait-RunningFrom vm03 '\\fs\vms\vm03'
+    Wait-Healthy
+}
+
+function Test-ConflictingCopy {
+    Send-Control 'vm/copy' @{ vm = 'vm01'; as = 'replica'; to = 'hv2'; folder = 'D:\replicas\vm01' }
+    Send-Control 'vm/replication' @{ vm = 'vm01'; host = 'hv2'; do = 'failover' }
+    Send-Control 'vm/state' @{ vm = 'vm01'; host = 'hv2'; to = 'running' }
+    Wait-Until 'the conflict is reported' { Test-StatusText conflicting_copy }
+    Send-Control 'vm/state' @{ vm = 'vm01'; host = 'hv1'; to = 'off' }
+    Wait-Until 'the original is off' { (Get-ClusteredVm vm01).state -ne 'Running' }
+    Invoke-Procedure 'vms: Conflicting copies'
+    Wait-RunningFrom vm01 'D:\replicas\vm01'
+    Wait-Until 'the conflict has ended' { -not (Test-StatusText conflicting_copy) }
+}
+
+# Does the steps of "Go back to the previous configuration" that need Hyper-V or a file manager.
+function Restore-PreviousConfiguration([string] $Name, [string] $OldHost) {
+    $old = "$((Get-Registration $Name $OldHost).ConfigurationLocation)/Virtual Machines"
+    $newHost = $hosts -ne $OldHost | Where-Object { Get-Registration $Name $_ }
+    Move-Item "$((Get-Registration $Name $newHost).ConfigurationLocation)/Virtual Machines/*.vmrs" $old
+    Remove-Registration $Name $newHost
+    Get-ChildItem "$old/*.retired" | Rename-Item -NewName { $_.BaseName }
+    Get-ChildItem "$old/*.superseded" | ForEach-Object Delete
+}
+
+function Test-PreviousConfiguration {
+    drover vm migrate vm03 --to hv3 --wait
+    # Both other hosts try once. With the default, the attempts take over two minutes.
+    drover vm set vm03 maxRelocates=1
+    Send-Control 'misbehave' @{ name = 'guest-state-keeps-path' }
+    Stop-Machine hv3
+    Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
+    Start-Machine hv3
+    Wait-Until 'the status refers to the procedure' { Test-StatusText 'Go back to the previous configuration' }
+    Invoke-Procedure 'recovery: Go back to the previous configuration' -Failing 'drover host rehearse*' @{
+        'drover vm stop*' = { Restore-PreviousConfiguration vm03 hv3 }
+    }
+    Wait-RunningFrom vm03 '\\fs\vms\vm03'
+}
+
+function Test-WindowsCluster {
+    Send-Control 'cluster' @{ nodes = $hosts -join ',' }
+    foreach ($name in 'sql1', 'sql2') {
+        Send-Control 'vm/create' @{ vm = $name; host = 'hv1' }
+        Send-Control 'cluster/role' @{ vm = $name }
+    }
+    Wait-Until 'both roles are listed' { @((drover status) -match 'role +sql\d +online').Count -eq 2 }
+    Invoke-Procedure 'windows-cluster: Adopt roles'
+    Wait-Until 'both VMs are highly available' { (Get-ClusteredVm sql1).care -eq 'Protected' -and (Get-ClusteredVm sql2).care -eq 'Protected' }
+    Invoke-Procedure 'windows-cluster: Return a VM to the Windows cluster'
+    Wait-Until 'sql1 is only a role' { -not (Get-ClusteredVm sql1) -and (drover status) -match 'role +sql1 +online' }
+}
+
+$emulator = Start-Emulator
+try {
+    Wait-Emulator
+    Set-Location $package
+    Test-Installation
+    Test-Adoption
+    Test-Backup
+    Test-TestFailover
+    Test-Confirmation
+    Test-VmRestore
+    Test-ConflictingCopy
+    Test-PreviousConfiguration
+    Test-WindowsCluster
+    'ok      the procedures for VMs work'
+} finally {
+    $hosts | ForEach-Object { Stop-Agent $_ }
+    $emulator.Kill($true)
+}

@@ -1,0 +1,103 @@
+# Runs the commands that end in "# on HOST" in the manual's task pages. deploy/check-procedures starts the scripts that
+# use this, each with an empty folder in $env:STAND_IN.
+. "$PSScriptRoot/Manual.ps1"
+$docs = "$PSScriptRoot/../../../docs"
+$founders = 'hv1', 'hv2', 'hv3'
+$vmCount = 3
+
+function Read-Steps {
+    foreach ($page in Get-ChildItem "$docs/*.md" | Where-Object Name -notlike 'start-*') {
+        switch -Regex -File $page {
+            '^#+ (.*)' { $heading = $Matches[1] }
+            '^ *(\S.*?) +# on (each host|dc1|hv\d)$' {
+                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $Matches[1]; On = $Matches[2] }
+            }
+        }
+    }
+}
+
+# $After maps a command pattern to the checks and manual actions that follow that command.
+# A command that matches $Failing must exit with code 1.
+function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string] $Failing) {
+    "== $Procedure"
+    $own = @($steps | Where-Object Procedure -eq $Procedure)
+    foreach ($pattern in @($After.Keys) + '?*') {
+        if (-not (@($own.Command) -like $pattern)) { throw "'$Procedure' has no command like $pattern" }
+    }
+    foreach ($step in $own) {
+        foreach ($on in $step.On -eq 'each host' ? $founders : $step.On) {
+            $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
+            # Without a terminal, nobody can confirm these.
+            $command = $command -replace '^drover (node fence|node confirm-dead|quorum force|host rehearse) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
+            # The default watch takes ten minutes.
+            $command = $command -replace '--restart-service', '$0 --watch 2s'
+            # The examples of rules name their VMs by role.
+            $command = $command -replace ' dc1 dc2\b', ' vm01 vm02' -replace ' web1 cache1$', ' vm02 vm03'
+            $expectedExitCode = $step.Command -like $Failing ? 1 : 0
+            Invoke-Line $command $on | Tee-Object -Variable printed
+            @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
+            $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
+        }
+    }
+}
+
+function Stop-Machine([string] $Name) {
+    Send-Control 'power-off' @{ host = $Name }
+    Stop-Agent $Name
+    Set-Content "$env:STAND_IN/$Name/off" ''
+}
+
+function Start-Machine([string] $Name) {
+    Use-Host $Name
+    Remove-Item "$env:MACHINE/off"
+    # All hosts share this kernel, so the agent notices a reboot only by the loss of its files in memory.
+    $inMemory = (Get-Content "$env:MACHINE/Drover/data/guard/deadlines") -replace '^[^/]*'
+    Remove-Item "$inMemory/boot-id"
+    Send-Control 'power-on' @{ host = $Name }
+    $null = & "$package/bin/prunsrv.exe" '//ES//drover-agent'
+    Use-Host hv1
+}
+
+# Polling over HTTP leaves more processor time to the agents than starting the command does.
+function Read-Status {
+    $credentials = "$env:MACHINE/Drover/data/tls/admin.pem"
+    $url = "https://127.84.0.$($env:COMPUTERNAME -replace '\D'):7480/status.json"
+    curl --silent --fail --max-time 20 --noproxy $([uri]::new($url).Host) --cert $credentials --cacert $credentials $url | ConvertFrom-Json
+}
+
+function Get-Node([string] $Name) { (Read-Status).nodes | Where-Object name -eq $Name }
+
+function Wait-State([string] $Name, [string] $State) { Wait-Until "$Name is $State" { (Get-Node $Name).state -eq $State } }
+
+function Wait-Healthy {
+    Wait-Until 'the cluster is healthy, and every VM could fail over' {
+        $status = Read-Status
+        $status.health -eq 'Healthy' -and @($status.vms | Where-Object { $_.failover.possible }).Count -eq $vmCount
+    }
+}
+
+function Wait-Running([int] $Count, [string[]] $Among = $hosts) {
+    Wait-Until "$Count VMs run on $Among" { @($Among | ForEach-Object { Get-Running $_ }).Count -eq $Count }
+}
+
+function Wait-Members([string] $Names) {
+    Use-Host hv1
+    Wait-Until "the nodes are $Names" { "$((Read-Status).nodes.name | Sort-Object)" -eq $Names }
+}
+
+function Assert-Restarts([int] $Count) {
+    $truth = Invoke-RestMethod -NoProxy (Get-ControlUrl 'truth')
+    $restarts = ([regex]::Matches($truth, '(?<= restarts )\d+').Value | Measure-Object -Sum).Sum
+    if ($truth -match 'DOUBLE|LOST' -or $restarts -ne $Count) { throw "Expected $Count restarts and no damage: $truth" }
+}
+
+function Test-Installation {
+    Invoke-Procedure 'install: Install on Windows' @{ 'drover vm add*' = { Wait-Healthy } }
+    Wait-Members 'hv1 hv2 hv3'
+}
+
+$steps = @(Read-Steps)
+$untested = $steps.Procedure | Get-Unique | Where-Object {
+    -not (Select-String -Quiet -SimpleMatch "Invoke-Procedure '$_'" "$PSScriptRoot/*Procedures.ps1")
+}
+if ($untested) { throw "No test runs these procedures: $untested" }
