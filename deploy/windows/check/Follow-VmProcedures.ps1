@@ -97,7 +97,8 @@ function Restore-PreviousConfiguration([string] $Name, [string] $OldHost) {
 }
 
 function Test-PreviousConfiguration {
-    drover vm migrate vm03 --to hv3 --wait
+    # The restored VM starts on another host if its agent has not yet noticed the restore.
+    if ((Get-ClusteredVm vm03).node -ne 'hv3') { drover vm migrate vm03 --to hv3 --wait }
     # Both other hosts try once. With the default, the attempts take over two minutes.
     drover vm set vm03 maxRelocates=1
     Send-Control 'misbehave' @{ name = 'guest-state-keeps-path' }
