@@ -18,6 +18,9 @@ export TMPDIR=$work LC_ALL=C.UTF-8 WINEPREFIX=$work/prefix WINEARCH=win64 WINEDE
 export WINEDLLOVERRIDES='mscoree,mshtml,winemenubuilder.exe='
 
 "$wine" wineboot -i >/dev/null 2>&1
+# The first boot leaves two service managers behind, which disagree about the state of a service.
+/usr/lib/wine/wineserver64 -k
+/usr/lib/wine/wineserver64 -w
 # Wine looks UNC paths up in this folder.
 server=$WINEPREFIX/dosdevices/unc/fs
 mkdir -p "$server/vms"
