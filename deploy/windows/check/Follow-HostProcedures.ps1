@@ -118,10 +118,7 @@ function Test-Shutdown {
 
 function Test-ForcedQuorum {
     Stop-Machine hv4
-    Wait-Until 'the cluster has no quorum' {
-        $null = & "$package/bin/drover.cmd" status 2>&1
-        $LASTEXITCODE -eq 4
-    }
+    Wait-Until 'the cluster has no quorum' { (Get-DroverExitCode status) -eq 4 }
     Invoke-Procedure 'recovery: Force quorum'
     Wait-Running $vmCount hv1
 }
@@ -144,6 +141,7 @@ try {
     Test-Eviction
     Test-Shutdown
     Test-ForcedQuorum
+    Assert-AllRun -OtherScript Follow-VmProcedures.ps1
     'ok      the procedures for hosts work'
 } finally {
     $hosts | ForEach-Object { Stop-Agent $_ }

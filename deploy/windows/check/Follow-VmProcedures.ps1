@@ -23,7 +23,7 @@ function Wait-RunningFrom([string] $Name, [string] $Folder) {
     }
 }
 
-function Test-StatusText([string] $Pattern) { (Read-Status | ConvertTo-Json -Depth 10) -match $Pattern }
+function Read-StatusText { Read-Status | ConvertTo-Json -Depth 10 }
 
 function Test-Adoption {
     drover vm remove vm03
@@ -49,10 +49,7 @@ function Test-TestFailover {
 function Test-Confirmation {
     drover disarm --reason 'the cluster must not fence hv3 itself'
     Stop-Machine hv3
-    Wait-Until 'hv3 can be confirmed' {
-        $null = & "$package/bin/drover.cmd" node confirm-dead hv3 --reason test --dry-run 2>&1
-        $LASTEXITCODE -eq 0
-    }
+    Wait-Until 'hv3 can be confirmed' { (Get-DroverExitCode node confirm-dead hv3 --reason test --dry-run) -eq 0 }
     Invoke-Procedure 'recovery: Confirm that a host is off'
     drover arm
     Wait-RunningFrom vm03 '\\fs\vms\vm03\drover\*'
@@ -78,12 +75,12 @@ function Test-ConflictingCopy {
     Send-Control 'vm/copy' @{ vm = 'vm01'; as = 'replica'; to = 'hv2'; folder = 'D:\replicas\vm01' }
     Send-Control 'vm/replication' @{ vm = 'vm01'; host = 'hv2'; do = 'failover' }
     Send-Control 'vm/state' @{ vm = 'vm01'; host = 'hv2'; to = 'running' }
-    Wait-Until 'the conflict is reported' { Test-StatusText conflicting_copy }
+    Wait-Until 'the conflict is reported' { (Read-StatusText) -match 'conflicting_copy' }
     Send-Control 'vm/state' @{ vm = 'vm01'; host = 'hv1'; to = 'off' }
     Wait-Until 'the original is off' { (Get-ClusteredVm vm01).state -ne 'Running' }
     Invoke-Procedure 'vms: Conflicting copies'
     Wait-RunningFrom vm01 'D:\replicas\vm01'
-    Wait-Until 'the conflict has ended' { -not (Test-StatusText conflicting_copy) }
+    Wait-Until 'the conflict has ended' { ($status = Read-StatusText) -and $status -notmatch 'conflicting_copy' }
 }
 
 # Does the steps of "Go back to the previous configuration" that need Hyper-V or a file manager.
@@ -105,7 +102,7 @@ function Test-PreviousConfiguration {
     Stop-Machine hv3
     Wait-Until 'the cluster has given up starting vm03' { (Get-ClusteredVm vm03).state -eq 'Failed' }
     Start-Machine hv3
-    Wait-Until 'the status refers to the procedure' { Test-StatusText 'Go back to the previous configuration' }
+    Wait-Until 'the status refers to the procedure' { (Read-StatusText) -match 'Go back to the previous configuration' }
     Invoke-Procedure 'recovery: Go back to the previous configuration' -Failing 'drover host rehearse*' @{
         'drover vm stop*' = { Restore-PreviousConfiguration vm03 hv3 }
     }
@@ -138,6 +135,7 @@ try {
     Test-ConflictingCopy
     Test-PreviousConfiguration
     Test-WindowsCluster
+    Assert-AllRun -OtherScript Follow-HostProcedures.ps1
     'ok      the procedures for VMs work'
 } finally {
     $hosts | ForEach-Object { Stop-Agent $_ }

@@ -10,7 +10,7 @@ function Read-Steps {
         switch -Regex -File $page {
             '^#+ (.*)' { $heading = $Matches[1] }
             '^ *(\S.*?) +# on (each host|dc1|hv\d)$' {
-                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $Matches[1]; On = $Matches[2] }
+                [pscustomobject] @{ Procedure = "$($page.BaseName): $heading"; Command = $Matches[1]; On = $Matches[2]; HasRun = $false }
             }
         }
     }
@@ -38,7 +38,21 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string
             @($printed) -match '^\S+@\S+:7443$' | ForEach-Object { $script:token = $_ }
             $After.Keys | Where-Object { $step.Command -like $_ } | ForEach-Object { & $After[$_] }
         }
+        $step.HasRun = $true
     }
+}
+
+# Each script must have run every procedure that the other script does not name.
+function Assert-AllRun([string] $OtherScript) {
+    $missed = ($steps | Where-Object { -not $_.HasRun }).Procedure | Get-Unique | Where-Object {
+        -not (Select-String -Quiet -SimpleMatch "Invoke-Procedure '$_'" "$PSScriptRoot/$OtherScript")
+    }
+    if ($missed) { throw "No test runs these procedures: $missed" }
+}
+
+function Get-DroverExitCode {
+    $null = & "$package/bin/drover.cmd" @args 2>&1
+    $LASTEXITCODE
 }
 
 function Stop-Machine([string] $Name) {
@@ -97,7 +111,3 @@ function Test-Installation {
 }
 
 $steps = @(Read-Steps)
-$untested = $steps.Procedure | Get-Unique | Where-Object {
-    -not (Select-String -Quiet -SimpleMatch "Invoke-Procedure '$_'" "$PSScriptRoot/*Procedures.ps1")
-}
-if ($untested) { throw "No test runs these procedures: $untested" }
