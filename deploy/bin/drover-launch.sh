@@ -129,10 +129,8 @@ choose_service() {
     esac
 }
 
-# Sets memory. A service begins small and grows with its cluster, and what runs seldom is not compiled. One that has run
-# out of memory is half dead: it ends, and is started again.
-service_flags='-XX:+ExitOnOutOfMemoryError -Xms5m -Xmx512m -XX:NewSize=1m -XX:NewRatio=8 -XX:MaxNewSize=64m'
-service_flags="$service_flags -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:CompileThresholdScaling=8"
+# Sets memory. A service that has run out of memory is half dead: it ends, and is started again.
+service_flags='-XX:+ExitOnOutOfMemoryError -Xms64m -Xmx512m'
 choose_memory() {
     case $service in
         command) memory='-Xms32m -Xmx256m' ;;

@@ -57,7 +57,7 @@ set "flags=%flags% %netty%.allocator.maxOrder=5 %netty%.jfr.enabled=false"
 rem TLS comes from the JDK. Each process would unpack gRPC's native library, and Windows cannot delete a loaded DLL.
 set "flags=%flags% %netty%.handler.ssl.noOpenSsl=true"
 if %major% GEQ 24 set "flags=%flags% --enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow"
-set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms5m -Xmx512m -XX:NewSize=1m -XX:NewRatio=8 -XX:MaxNewSize=64m -XX:MinHeapFreeRatio=10 -XX:MaxHeapFreeRatio=30 -XX:CompileThresholdScaling=8"
+set "service_flags=-XX:+ExitOnOutOfMemoryError -Xms64m -Xmx512m"
 set "memory=%service_flags%"
 if "%service%"=="command" set "memory=-Xms32m -Xmx256m"
 rem The JVM itself rejects an archive that is older than the jars.

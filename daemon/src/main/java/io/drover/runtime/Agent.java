@@ -84,11 +84,6 @@ import org.slf4j.LoggerFactory;
 
 /** An agent and all its components. */
 final class Agent implements AutoCloseable {
-    /**
-     * An idle guard only reads a page of memory. Its heap must be free to grow: pausing 100 Hyper-V guests at once
-     * fills 13 MB, and a guard that runs out of memory leaves them running.
-     */
-    private static final List<String> GUARD_FLAGS = List.of("-Xms4m");
 
     /** Transaction logs are kept back to the third snapshot, and by default 4 GiB of them may lie between two. */
     private static final List<String> ZOOKEEPER_FLAGS = List.of("-Dzookeeper.snapSizeLimitInKb=262144");
@@ -382,7 +377,7 @@ final class Agent implements AutoCloseable {
         if (!config.isWitness()) {
             Path folder = GuardProcess.folder(data.path());
             Supervisor guard =
-                    new Supervisor("guard", command(GUARD_FLAGS, "guard", configFile), folder, executor, clock);
+                    new Supervisor("guard", command(List.of(), "guard", configFile), folder, executor, clock);
             // The guard outlives this process: guests keep running and must be paused if no agent returns in time.
             closing.add("guard", guard);
             start(guard, "its watchdog process", folder);

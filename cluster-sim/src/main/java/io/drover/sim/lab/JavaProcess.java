@@ -49,7 +49,7 @@ final class JavaProcess {
     /** Returns the flags for the services that a process starts. They are split at spaces. */
     private static List<String> childFlags() {
         List<String> flags = new ArrayList<>(FLAGS);
-        flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xms16m", "-Xmx512m"));
+        flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xms64m", "-Xmx512m"));
         archiveFlag("agent")
                 .map(flag -> flag.replace("-agent.jsa", "-{service}.jsa"))
                 .or(() -> archiveFlag("command"))

@@ -1,5 +1,6 @@
 package io.drover.cli.local;
 
+import io.drover.platform.supervision.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,13 +22,6 @@ final class Launcher {
     /** Placeholder for the service's name in those flags. */
     private static final String SERVICE = "{service}";
 
-    private static final List<String> DEFAULT_FLAGS = List.of(
-            "-XX:+ExitOnOutOfMemoryError",
-            "-XX:+UseSerialGC",
-            "-Xmx512m",
-            "-XX:TieredStopAtLevel=1",
-            "-Xss512k",
-            "-XX:-UsePerfData");
     private static final String MAIN_CLASS = "io.drover.cli.Drover";
 
     private final Optional<String> searchPath;
@@ -83,7 +77,7 @@ final class Launcher {
 
     private static List<String> flags() {
         String property = System.getProperty(FLAGS_PROPERTY, "").strip();
-        return property.isEmpty() ? DEFAULT_FLAGS : List.of(property.split("\\s+", -1));
+        return property.isEmpty() ? JavaCommand.SERVER_FLAGS : List.of(property.split("\\s+", -1));
     }
 
     /** Makes relative entries absolute, so that the class path works from any directory. */

@@ -10,12 +10,15 @@ import java.util.stream.Stream;
 
 /** Builds the command line that runs another Java program of this installation in its own process. */
 public final class JavaCommand {
-    /**
-     * Keeps the footprint small and steady with one GC thread and only the C1 compiler. An empty ZooKeeper 3.9.5 server
-     * has 7 MB of live heap and about 80 MB resident with these flags. A cluster's records add a few MB.
-     */
-    private static final List<String> SERVER_FLAGS =
-            List.of("-XX:+UseSerialGC", "-Xms16m", "-Xmx512m", "-Xss512k", "-XX:TieredStopAtLevel=1");
+    /** The launchers' main flags for services, for a process that no launcher has started. */
+    public static final List<String> SERVER_FLAGS = List.of(
+            "-XX:+UseSerialGC",
+            "-XX:TieredStopAtLevel=1",
+            "-Xss512k",
+            "-XX:-UsePerfData",
+            "-XX:+ExitOnOutOfMemoryError",
+            "-Xms64m",
+            "-Xmx512m");
 
     /**
      * Set by the launcher to the space-separated JVM flags for child services: the small-server flags and the class
