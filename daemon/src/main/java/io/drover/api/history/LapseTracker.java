@@ -19,7 +19,7 @@ final class LapseTracker {
     /** A planned outage becomes unplanned once the VM has been waiting to start for this long. */
     static final Duration START_TIME = Duration.ofMinutes(2);
 
-    /** Any look may be the last of its watch, so an older confirmation does not count as uptime yet. */
+    /** A report on the current watch counts the time since a confirmation as uptime for at most this long. */
     private static final Duration CONFIRMATION_AGE_MAX = Duration.ofSeconds(4);
 
     private final VmId id;
@@ -170,6 +170,11 @@ final class LapseTracker {
                 .ifPresent(open ->
                         ended.accept(toProto(open).setUntil(Times.toProto(at)).build()));
         lapse = Optional.empty();
+    }
+
+    /** Returns the time of the last poll that found the VM working. */
+    Instant confirmedAt() {
+        return confirmedAt;
     }
 
     /** Returns the lapse that has not ended yet, if any. It may have begun before the current watch. */

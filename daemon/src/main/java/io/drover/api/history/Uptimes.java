@@ -50,12 +50,20 @@ public final class Uptimes {
         this.until = until;
         this.zone = zone;
         this.memberships = new VmMemberships(inOrder, current);
+        Instant confirmed = seen;
         for (Watch watch : inOrder) {
-            gaps.put(seen, Times.fromProto(watch.getSince()), DownReason.UNKNOWN);
+            Instant start = Times.fromProto(watch.getSince());
+            // Only a watch that continues the previous one knows what became of that one's last seconds.
+            if (!start.equals(seen)) {
+                gaps.put(confirmed, start, DownReason.UNKNOWN);
+            }
             read(watch);
             seen = TimeOrder.later(seen, Times.fromProto(watch.getUntil()));
+            confirmed = TimeOrder.later(
+                    confirmed,
+                    Times.fromProto(watch.hasConfirmedUntil() ? watch.getConfirmedUntil() : watch.getUntil()));
         }
-        gaps.put(seen, until, DownReason.UNKNOWN);
+        gaps.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
         this.lastSeen = seen;
     }
 

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
 import io.drover.platform.messages.Times;
@@ -71,8 +72,17 @@ public final class Watcher {
         ended.clear();
         received.clear();
         Watch.Builder soFar = watch.build().toBuilder();
-        vms.values().forEach(vm -> vm.current(now).ifPresent(soFar::addLapses));
-        return Optional.of(soFar.build());
+        Instant confirmedUntil = now;
+        for (LapseTracker vm : vms.values()) {
+            Optional<Lapse> lapse = vm.current(now);
+            if (lapse.isPresent()) {
+                soFar.addLapses(lapse.get());
+            } else {
+                confirmedUntil = TimeOrder.earlier(confirmedUntil, vm.confirmedAt());
+            }
+        }
+        return Optional.of(
+                soFar.setConfirmedUntil(Times.toProto(confirmedUntil)).build());
     }
 
     /** A watch has room for one addition or removal of each name. */

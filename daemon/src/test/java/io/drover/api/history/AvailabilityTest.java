@@ -158,6 +158,21 @@ class AvailabilityTest {
         assertThat(ended).map(Lapse::getCause).containsExactly("unseen");
     }
 
+    @Test
+    void theUnconfirmedEndOfACoordinatorsTermIsNotUptime() {
+        pass(Duration.ofSeconds(30));
+        Instant death = cluster.now();
+        cluster.host("hv2").powerOff();
+        pass(Duration.ofSeconds(3));
+        cluster.skip(Duration.ofSeconds(8)).newCoordinator();
+        passUntilRunning("web", "hv2");
+        pass(Duration.ofSeconds(10));
+
+        assertThat(Times.fromProto(
+                        uptimes().between("web", death, death.plusSeconds(10)).getUp()))
+                .isZero();
+    }
+
     private void assertOneOutage(String vm, String cause, Duration length) {
         assertThat(of(vm).getOutagesList()).map(VmOutage::getCause).containsExactly(cause);
         assertLasts(of(vm).getAll().getUnplanned(), length);
