@@ -80,9 +80,18 @@ public final class MigrationService {
             addresses = List.copyOf(addresses);
         }
 
-        /** Returns whether the host runs as many migrations, or as many storage moves, as it allows. */
-        public boolean isAtALimit() {
-            return active >= most || activeStorage >= mostStorage;
+        /**
+         * Returns what explains a refusal without a code: a disabled service and a reached limit have none of their own.
+         *
+         * @param leavesHost false for a storage move, which needs no live migration
+         */
+        public Optional<HypervProblem> causeOfRefusal(boolean leavesHost) {
+            if (leavesHost && !isOn) {
+                return Optional.of(HypervProblem.MIGRATION_DISABLED);
+            }
+            return active >= most || activeStorage >= mostStorage
+                    ? Optional.of(HypervProblem.BUSY_RETRY)
+                    : Optional.empty();
         }
 
         /** Returns what currently blocks an incoming migration. */

@@ -52,10 +52,6 @@ public record HostOffers(
                 hardware);
     }
 
-    public static String windows(HostCalls calls) {
-        return property(calls, "Win32_OperatingSystem", "Version");
-    }
-
     public static String computer(HostCalls calls) {
         return property(calls, "Win32_ComputerSystem", "Name");
     }

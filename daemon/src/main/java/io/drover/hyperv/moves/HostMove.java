@@ -4,12 +4,10 @@ import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HostRefusal;
-import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.JobView;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Registration;
 import io.drover.hyperv.guests.SystemFacts;
-import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimReference;
@@ -82,6 +80,11 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
 
     /** Returns whether a host job is this move, regardless of who started it. */
     abstract boolean isOurs(CimInstance job);
+
+    /** Returns false if only the VM's files move. */
+    boolean leavesHost() {
+        return false;
+    }
 
     /** Returns whether the VM has left this host. */
     boolean hasLeft() {
@@ -295,24 +298,18 @@ abstract sealed class HostMove implements LiveMigration.Outgoing, Runnable permi
         return judge(ErrorCodes.exception("VM '" + vm + "' could not be moved", errors));
     }
 
-    /**
-     * A reached limit and a disabled service have no code of their own. Only the state of the service tells them apart,
-     * and only a limit that is seen to be reached is worth waiting for.
-     */
+    /** Only a limit that is seen to be reached is worth waiting for. */
     private Runnable judge(HypervisorException failure) {
         if (isCancelled || isTooLate || (failure.kind() != Kind.NO_SLOT && !HostRefusal.isUnexplained(failure))) {
             return judge(failure.kind(), text(failure), failure.remedy());
         }
-        MigrationService.State service = source.migration().state();
-        boolean isDisabled = !service.isOn() && this instanceof HypervSending;
-        if (isDisabled || service.isAtALimit()) {
-            HypervisorException found = ErrorCodes.exception(
-                    "VM '" + vm + "' could not be moved",
-                    isDisabled ? HypervProblem.MIGRATION_DISABLED : HypervProblem.BUSY_RETRY,
-                    HostRefusal.errorsOf(failure));
-            return judge(found.kind(), text(found), found.remedy());
-        }
-        return judge(Kind.REFUSED, text(failure), failure.remedy());
+        return source.migration()
+                .state()
+                .causeOfRefusal(leavesHost())
+                .map(cause -> ErrorCodes.exception(
+                        "VM '" + vm + "' could not be moved", cause, HostRefusal.errorsOf(failure)))
+                .map(found -> judge(found.kind(), text(found), found.remedy()))
+                .orElseGet(() -> judge(Kind.REFUSED, text(failure), failure.remedy()));
     }
 
     static String text(HypervisorException failure) {

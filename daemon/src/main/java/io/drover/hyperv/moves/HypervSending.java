@@ -48,6 +48,11 @@ final class HypervSending extends HostMove {
     }
 
     @Override
+    boolean leavesHost() {
+        return true;
+    }
+
+    @Override
     boolean hasLeft() {
         return source.host().find(vm, before.guid()).isEmpty();
     }

@@ -6,7 +6,6 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.JobView;
 import io.drover.hyperv.guests.SystemFacts;
-import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.moves.CompatibilityVectors.Vector;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimReference;
@@ -189,13 +188,10 @@ final class MoveCheck {
                 .toList();
     }
 
-    /** A reached limit and a disabled service have no code of their own. */
     private Optional<HypervProblem> ofService() {
-        MigrationService.State service = source.migration().state();
-        if (target.filter(each -> each.addresses().isEmpty() || !service.isOn()).isPresent()) {
-            return Optional.of(HypervProblem.MIGRATION_DISABLED);
-        }
-        return service.isAtALimit() ? Optional.of(HypervProblem.BUSY_RETRY) : Optional.empty();
+        return target.filter(each -> each.addresses().isEmpty()).isPresent()
+                ? Optional.of(HypervProblem.MIGRATION_DISABLED)
+                : source.migration().state().causeOfRefusal(target.isPresent());
     }
 
     /** The source host only compares names; a real move would connect a planned VM to a substitute switch. */

@@ -6,6 +6,7 @@ import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.management.HostOffers;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
@@ -261,7 +262,7 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
                 clear(tag, now.isBefore(heardAt.plus(LINGERING)));
             }
             if (!results.isEmpty() && now.isAfter(buildReadAt.plus(BUILD_KEPT))) {
-                results.buildIs(worded(() -> HostOffers.windows(calls)));
+                results.buildIs(worded(() -> new Capacity(calls).windowsVersion()));
                 buildReadAt = now;
             }
             lastTrouble = "";

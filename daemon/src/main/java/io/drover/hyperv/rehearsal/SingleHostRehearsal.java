@@ -8,7 +8,7 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervConnection;
 import io.drover.hyperv.failover.FailoverParts;
 import io.drover.hyperv.guests.Inventory;
-import io.drover.hyperv.management.HostOffers;
+import io.drover.hyperv.host.Capacity;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.ScratchRemovals;
@@ -105,7 +105,7 @@ public final class SingleHostRehearsal implements AutoCloseable {
             Patience patience = new Patience(parts.clock(), () -> false);
             return patience.retrying(e -> e.kind() == HypervisorException.Kind.TIMEOUT, new Inventory(calls)::systems)
                             .size()
-                    + " VMs on Windows " + HostOffers.windows(calls);
+                    + " VMs on Windows " + new Capacity(calls).windowsVersion();
         } catch (HypervisorException e) {
             throw RehearsalFailure.wrong(e.getMessage() + "; " + e.remedy());
         }
