@@ -9,6 +9,7 @@ import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.vm.VmSpec;
+import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -29,6 +30,7 @@ import java.util.Set;
  * @param stale the VMs that it cannot take, because it has kept their registrations from before a failover
  * @param cpusPerVm the most virtual processors that one VM may have
  */
+@RecordBuilder
 public record Host(
         NodeId id,
         Optional<Obstacle> closed,
@@ -92,20 +94,11 @@ public record Host(
 
     /** Returns this host after the VM has arrived. */
     public Host with(VmSpec vm) {
-        return new Host(
-                id,
-                closed,
-                health,
-                memoryTotal,
-                memoryFree - vm.memory(),
-                PersistentSet.copyOf(vms).with(vm.id()),
-                leaving,
-                networks,
-                cpusFree - vm.cpus(),
-                guestsMax,
-                abilities.after(vm.traits().carriedBytes()),
-                stale,
-                cpusPerVm);
+        return copy().memoryFree(memoryFree - vm.memory())
+                .cpusFree(cpusFree - vm.cpus())
+                .vms(PersistentSet.copyOf(vms).with(vm.id()))
+                .abilities(abilities.after(vm.traits().carriedBytes()))
+                .build();
     }
 
     /** Returns this host after the VM has left, whether or not it is leaving already. */
@@ -124,20 +117,11 @@ public record Host(
     }
 
     private Host changed(long memory, int cpus, Set<VmId> nextVms, Set<VmId> nextLeaving) {
-        return new Host(
-                id,
-                closed,
-                health,
-                memoryTotal,
-                memoryFree + memory,
-                nextVms,
-                nextLeaving,
-                networks,
-                cpusFree + cpus,
-                guestsMax,
-                abilities,
-                stale,
-                cpusPerVm);
+        return copy().memoryFree(memoryFree + memory)
+                .cpusFree(cpusFree + cpus)
+                .vms(nextVms)
+                .leaving(nextLeaving)
+                .build();
     }
 
     /** Returns this host closed for the given reason, unless it is already closed. */
@@ -147,22 +131,7 @@ public record Host(
 
     /** Returns this host closed by an obstacle, unless it is already closed. */
     public Host closedBy(Obstacle obstacle) {
-        return closed.isPresent()
-                ? this
-                : new Host(
-                        id,
-                        Optional.of(obstacle),
-                        health,
-                        memoryTotal,
-                        memoryFree,
-                        vms,
-                        leaving,
-                        networks,
-                        cpusFree,
-                        guestsMax,
-                        abilities,
-                        stale,
-                        cpusPerVm);
+        return closed.isPresent() ? this : copy().closed(Optional.of(obstacle)).build();
     }
 
     /** Returns this host as it would be if it accepted VMs. */
@@ -176,73 +145,25 @@ public record Host(
     }
 
     private Host opened(HealthLevel rank) {
-        return new Host(
-                id,
-                Optional.empty(),
-                rank,
-                memoryTotal,
-                memoryFree,
-                vms,
-                leaving,
-                networks,
-                cpusFree,
-                guestsMax,
-                abilities,
-                stale,
-                cpusPerVm);
+        return copy().closed(Optional.empty()).health(rank).build();
     }
 
     /** Returns this host without a place for one more VM. */
     public Host full() {
-        return new Host(
-                id,
-                closed,
-                health,
-                memoryTotal,
-                memoryFree,
-                vms,
-                leaving,
-                networks,
-                cpusFree,
-                0,
-                abilities,
-                stale,
-                cpusPerVm);
+        return copy().guestsMax(0).build();
     }
 
     /** Returns this host as it would be without stale registrations. */
     Host cleaned() {
-        return new Host(
-                id,
-                closed,
-                health,
-                memoryTotal,
-                memoryFree,
-                vms,
-                leaving,
-                networks,
-                cpusFree,
-                guestsMax,
-                abilities,
-                Set.of(),
-                cpusPerVm);
+        return copy().stale(Set.of()).build();
     }
 
     /** Returns this host as if it had whatever it is only {@linkplain HostAbilities#withoutSuspicions suspected} to lack. */
     public Host withoutSuspicions() {
-        return new Host(
-                id,
-                closed,
-                health,
-                memoryTotal,
-                memoryFree,
-                vms,
-                leaving,
-                networks,
-                cpusFree,
-                guestsMax,
-                abilities.withoutSuspicions(),
-                stale,
-                cpusPerVm);
+        return copy().abilities(abilities.withoutSuspicions()).build();
+    }
+
+    private HostBuilder copy() {
+        return HostBuilder.builder(this);
     }
 }
