@@ -22,10 +22,13 @@ import io.drover.model.report.DiskUse;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.Priority;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Applies the {@link FencingRule} to a node that is fenced or being fenced. Used by one thread, for one view. */
@@ -42,6 +45,7 @@ public final class SilentHost {
     private @Nullable Round trial;
 
     private @Nullable Boolean isRoomShort;
+    private @Nullable Set<Priority> awaitedPriorities;
 
     public SilentHost(ClusterView view, NodeView node) {
         this.view = view;
@@ -78,12 +82,20 @@ public final class SilentHost {
     boolean yieldsToOtherVm(VmRecord vm) {
         return node.record().departures().stream()
                         .anyMatch(at -> Duration.between(at, view.now()).abs().compareTo(SAVING) < 0)
-                && keptVms().stream()
-                        .anyMatch(other ->
-                                other.spec().priority().compareTo(vm.spec().priority()) <= 0
-                                        && !mayRelease(other)
-                                        && wouldStartElsewhere(other))
+                && awaitedPriorities().stream()
+                        .anyMatch(other -> other.compareTo(vm.spec().priority()) <= 0)
                 && isRoomShort();
+    }
+
+    /** Returns the priorities of the VMs that will start elsewhere once the host frees their disks. */
+    private Set<Priority> awaitedPriorities() {
+        if (awaitedPriorities == null) {
+            awaitedPriorities = keptVms().stream()
+                    .filter(vm -> !mayRelease(vm) && wouldStartElsewhere(vm))
+                    .map(vm -> vm.spec().priority())
+                    .collect(Collectors.toSet());
+        }
+        return awaitedPriorities;
     }
 
     private boolean isRoomShort() {
