@@ -149,6 +149,7 @@ final class AgentFailovers {
         public StaleRegistration releaseFiles(StaleRegistration stale) {
             if (task.once(() -> registrations.restartService(vm.id(), urgency))) {
                 task.files().renameIfReplaced(stale.definition());
+                task.await(done -> registrations.awaitService(machine.agent(), done));
             }
             return task.once(
                     () -> registrations.describe(vm.id(), stale.isHostNeeded()).orElse(stale));

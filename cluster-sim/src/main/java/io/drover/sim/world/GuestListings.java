@@ -38,7 +38,7 @@ public final class GuestListings {
     }
 
     private GuestList listing() {
-        return switch (lists) {
+        return switch (calls.serviceFailure().isPresent() ? GuestList.Extent.NONE : lists) {
             case ALL -> new GuestList(host.guests(), true);
             case SOME ->
                 new GuestList(

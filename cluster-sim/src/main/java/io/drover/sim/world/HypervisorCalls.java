@@ -29,6 +29,7 @@ public final class HypervisorCalls {
     private long slowestTurnOff;
     private long timeout = Long.MAX_VALUE;
     private long lastEnd;
+    private long serviceStartsAt;
     private final SimHypervisor host;
 
     HypervisorCalls(SimHypervisor host) {
@@ -104,6 +105,23 @@ public final class HypervisorCalls {
         return SimHypervisor.failure(Kind.NO_SUCH_GUEST, "VM '" + vm + "' on " + host.self + " is not there any more");
     }
 
+    /** Stops the management service for a time. Guests keep running, and can only be killed. */
+    void stopServiceFor(long nanos) {
+        serviceStartsAt = host.kernel.now() + nanos;
+    }
+
+    /** Returns how every call fails while the management service is stopped. */
+    Optional<HypervisorException> serviceFailure() {
+        return host.kernel.now() < serviceStartsAt
+                ? SimHypervisor.failure(Kind.UNREACHABLE, "vmms is stopped on " + host.self)
+                : Optional.empty();
+    }
+
+    /** Runs an action when the management service has started. */
+    void whenServiceRuns(Runnable action) {
+        after(Math.max(0, serviceStartsAt - host.kernel.now()), action);
+    }
+
     /** Delays the next call's effect by this much; zero for no delay. */
     public void hangNextCall(long nanos) {
         nextCallHangs = nanos;
@@ -146,7 +164,13 @@ public final class HypervisorCalls {
         lastEnd = Math.max(lastEnd, host.kernel.now() + time + hang);
         after(time + hang, () -> {
             if (host.machine.isUp() && host.machine.powerCycles() == cycle) {
-                effect.accept(isGivenUp ? outcome -> {} : told);
+                Done answer = isGivenUp ? outcome -> {} : told;
+                Optional<HypervisorException> stopped = serviceFailure();
+                if (stopped.isPresent()) {
+                    answer.accept(stopped);
+                } else {
+                    effect.accept(answer);
+                }
             }
         });
     }

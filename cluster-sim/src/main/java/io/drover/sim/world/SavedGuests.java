@@ -27,7 +27,9 @@ public final class SavedGuests {
     /** Saves a paused guest through the guard's own channel, which only hypervisors with registrations have. */
     void saveForGuard(VmId vm, Done done) {
         calls.after(calls.startTime(), () -> {
-            boolean isPossible = host.world.hasRegistrations() && host.state(vm).equals(Optional.of(GuestState.PAUSED));
+            boolean isPossible = host.world.hasRegistrations()
+                    && calls.serviceFailure().isEmpty()
+                    && host.state(vm).equals(Optional.of(GuestState.PAUSED));
             done.accept(isPossible ? save(vm, GuestEvent.SAVED_BY_GUARD, false) : refusal(vm));
         });
     }

@@ -279,7 +279,8 @@ public final class SimHypervisor {
     void holdForGuard(VmId vm, Done done) {
         Guest meant = guests.get(vm);
         calls.after(calls.pausingTime(), () -> {
-            if (dice.chance(machine.faultRates().callFailure())) {
+            if (calls.serviceFailure().isPresent()
+                    || dice.chance(machine.faultRates().callFailure())) {
                 done.accept(failure(Kind.FAILED, "the hypervisor of " + self + " failed"));
             } else {
                 done.accept(guests.get(vm) == meant ? pauseNow(vm, GuestEvent.PAUSED_BY_GUARD) : calls.gone(vm));
@@ -416,6 +417,7 @@ public final class SimHypervisor {
     /** Kills all guests at once. Saved guests survive the reboot, and so do registrations. */
     void powerLost() {
         definitions.powerLost();
+        calls.stopServiceFor(0);
         for (Guest guest : List.copyOf(guests.values())) {
             guest.busyWith = "";
             boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);

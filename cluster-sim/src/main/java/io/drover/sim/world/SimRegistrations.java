@@ -28,6 +28,8 @@ import java.util.TreeMap;
 /** How a simulated Hyper-V host loads, moves and removes the definitions of its VMs. */
 public final class SimRegistrations {
     private static final long SECOND = 1_000_000_000L;
+    private static final long RESTART_FASTEST = 5 * SECOND;
+    private static final long RESTART_SLOWEST = 20 * SECOND;
 
     /** A guest opens its files again sooner than another host can. */
     private static final long REOPENING = 10_000L;
@@ -91,7 +93,7 @@ public final class SimRegistrations {
         return !isRehearsed && isBarredByCheckpoints(recorded);
     }
 
-    /** Closes a stale registration's files as a restart of vmms does, but at once. Returns false if none is allowed. */
+    /** Begins a restart of vmms, which closes a stale registration's files. Returns false if none is allowed. */
     public boolean restartService(VmId vm, RemovalUrgency urgency) {
         Guest stale = host.guest(vm);
         boolean hasJobs =
@@ -103,7 +105,14 @@ public final class SimRegistrations {
         }
         host.world.journal().note(host.self + " restarts vmms for " + vm);
         stale.hasLostHandles = true;
+        calls.stopServiceFor(host.dice.between(RESTART_FASTEST, RESTART_SLOWEST));
         return true;
+    }
+
+    /** Waits for the end of a restart of vmms. */
+    public void awaitService(Program caller, Done done) {
+        int life = caller.life();
+        calls.whenServiceRuns(() -> caller.run(life, () -> done.accept(Optional.empty())));
     }
 
     /** Describes a registration. One without its definition names no disks. */

@@ -1,5 +1,6 @@
 package io.drover.sim.world;
 
+import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
@@ -8,6 +9,8 @@ import io.drover.node.port.AsyncRestraint;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -31,6 +34,27 @@ public final class SimRestraint implements AsyncRestraint {
 
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+        Optional<HypervisorException> stopped = host.calls().serviceFailure();
+        if (stopped.isPresent()) {
+            return CompletableFuture.failedStage(stopped.get());
+        }
+        meant = inMemory();
+        Map<VmId, CompletionStage<Boolean>> executing = new TreeMap<>();
+        meant.forEach((vm, ids) ->
+                executing.put(vm, CompletableFuture.completedStage(ids.stream().anyMatch(host::isExecuting))));
+        return CompletableFuture.completedStage(executing);
+    }
+
+    @Override
+    public Set<VmId> foundByProcess() {
+        if (host.calls().serviceFailure().isEmpty()) {
+            return Set.of();
+        }
+        meant = inMemory();
+        return meant.keySet();
+    }
+
+    private Map<VmId, List<VmId>> inMemory() {
         ProtectedGuests listed = list.read();
         Map<VmId, List<VmId>> found = new TreeMap<>();
         host.guests.forEach((id, guest) -> {
@@ -40,11 +64,7 @@ public final class SimRestraint implements AsyncRestraint {
                     .ifPresent(vm -> found.computeIfAbsent(vm, unused -> new ArrayList<>())
                             .add(id));
         });
-        meant = found;
-        Map<VmId, CompletionStage<Boolean>> executing = new TreeMap<>();
-        found.forEach((vm, ids) ->
-                executing.put(vm, CompletableFuture.completedStage(ids.stream().anyMatch(host::isExecuting))));
-        return CompletableFuture.completedStage(executing);
+        return found;
     }
 
     @Override
