@@ -66,7 +66,11 @@ public final class Obstacles {
     }
 
     public static Obstacle otherCopy() {
-        return of(ObstacleKind.OTHER_COPY, "", "has a replica or another copy of it", "choose another host");
+        return of(
+                ObstacleKind.OTHER_COPY,
+                "",
+                "has a replica or another copy of it",
+                "choose another host, or remove that copy; a test restore with a new ID is no obstacle");
     }
 
     public static Obstacle staleRegistration() {
