@@ -22,7 +22,7 @@ public final class DefectHunt {
      */
     public DefectHunt(Defect defect, OptionalInt nodes, Optional<Profile> wanted) {
         this.profile = wanted.orElseGet(() -> Profile.valueOf(defect.profile().toUpperCase(Locale.ROOT)));
-        this.fuzz = new Fuzz(nodes, profile, new Defects(Set.of(defect)));
+        this.fuzz = Fuzz.forPlantedDefects(nodes, profile, new Defects(Set.of(defect)));
     }
 
     /**

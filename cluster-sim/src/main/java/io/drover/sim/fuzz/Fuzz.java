@@ -20,16 +20,27 @@ public final class Fuzz {
     private final OptionalInt nodes;
     private final Profile profile;
     private final Defects defects;
+    private final double newClusters;
 
     /**
-     * Creates a fuzzer.
+     * Creates a fuzzer. Half of its histories begin as a new Hyper-V cluster does, and the others vary the settings.
      *
      * @param nodes the node count, or empty to let each seed choose three to nine
      */
     public Fuzz(OptionalInt nodes, Profile profile, Defects defects) {
+        this(nodes, profile, defects, 0.5);
+    }
+
+    private Fuzz(OptionalInt nodes, Profile profile, Defects defects, double newClusters) {
         this.nodes = nodes;
         this.profile = profile;
         this.defects = defects;
+        this.newClusters = newClusters;
+    }
+
+    /** Creates a fuzzer that varies the settings of all histories. Short leases expire more often, so a planted defect shows sooner. */
+    public static Fuzz forPlantedDefects(OptionalInt nodes, Profile profile, Defects defects) {
+        return new Fuzz(nodes, profile, defects, 0);
     }
 
     /**
@@ -58,7 +69,7 @@ public final class Fuzz {
 
     /** Returns the history of a seed. */
     public Scenario history(long seed) {
-        return HistoryGenerator.of(seed, nodes, profile);
+        return HistoryGenerator.of(seed, nodes, profile, newClusters);
     }
 
     /**

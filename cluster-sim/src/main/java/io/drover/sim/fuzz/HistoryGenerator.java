@@ -61,9 +61,10 @@ final class HistoryGenerator {
      * Generates the history for a seed.
      *
      * @param count the node count, or empty to let the seed choose
+     * @param newClusters the share of histories that begin as a new Hyper-V cluster does, 0 to 1
      */
-    static Scenario of(long seed, OptionalInt count, Profile profile) {
-        return new HistoryGenerator(seed, profile).history(count);
+    static Scenario of(long seed, OptionalInt count, Profile profile, double newClusters) {
+        return new HistoryGenerator(seed, profile).history(count, newClusters);
     }
 
     /**
@@ -90,9 +91,10 @@ final class HistoryGenerator {
         return history(plan, FaultRates.FAIR, moments, length);
     }
 
-    private Scenario history(OptionalInt count) {
+    private Scenario history(OptionalInt count, double newClusters) {
         Set<Trouble> on = switchedOn();
-        ClusterPlan plan = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, mostNodes())));
+        ClusterPlan varied = plan(count.orElseGet(() -> (int) dice.between(FEWEST_NODES, mostNodes())));
+        ClusterPlan plan = dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied;
         long end = dice.between(40, 240) * SECOND * lengthFactor();
         List<Scenario.Moment> moments = new ArrayList<>();
         List<Trouble> momentary =

@@ -2,6 +2,7 @@ package io.drover.sim.shell;
 
 import io.drover.model.NodeId;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmSpec;
@@ -56,6 +57,18 @@ public record ClusterPlan(
 
     public ClusterPlan withVms(List<Vm> others) {
         return ClusterPlanBuilder.builder(this).vms(others).build();
+    }
+
+    /** Returns the same nodes, VMs and rules on Hyper-V, with the settings and the functional level of a new cluster. */
+    public ClusterPlan asNewHypervCluster() {
+        return ClusterPlanBuilder.builder(this)
+                .settings(ClusterSettings.DEFAULTS
+                        .withFeatureLevel(FeatureLevel.NEWEST)
+                        .withRules(settings.rules()))
+                .hasRegistrations(true)
+                .isAtomic(true)
+                .guardsStandIn(true)
+                .build();
     }
 
     public ClusterPlan replacingServersAfter(Duration time) {

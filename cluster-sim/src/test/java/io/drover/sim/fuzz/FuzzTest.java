@@ -2,6 +2,8 @@ package io.drover.sim.fuzz;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Tally;
 import io.drover.sim.scenario.Act;
@@ -84,6 +86,19 @@ class FuzzTest {
             tally.add(outcome.tally());
         });
         return tally;
+    }
+
+    @ParameterizedTest
+    @EnumSource(Profile.class)
+    void aboutHalfOfTheHistoriesBeginAsANewHypervCluster(Profile profile) {
+        Fuzz fuzz = new Fuzz(OptionalInt.empty(), profile, Defects.NONE);
+        long count = LongStream.rangeClosed(1, 100)
+                .mapToObj(seed -> fuzz.history(seed).plan())
+                .filter(plan -> plan.hasRegistrations()
+                        && plan.settings().featureLevel() == FeatureLevel.NEWEST
+                        && plan.settings().lease().equals(LeaseTerms.DEFAULTS))
+                .count();
+        assertThat(count).isBetween(40L, 80L);
     }
 
     @Test

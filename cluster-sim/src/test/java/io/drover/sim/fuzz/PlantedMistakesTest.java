@@ -399,7 +399,7 @@ class PlantedMistakesTest {
         @Override
         public Optional<String> apply(String histories) {
             String[] words = histories.split(" ", -1);
-            Fuzz fuzz = new Fuzz(OptionalInt.empty(), Profile.valueOf(words[0]), Defects.NONE);
+            Fuzz fuzz = Fuzz.forPlantedDefects(OptionalInt.empty(), Profile.valueOf(words[0]), Defects.NONE);
             return LongStream.rangeClosed(1, Long.parseLong(words[1]))
                     .mapToObj(seed -> fuzz.run(seed, 0).failure())
                     .flatMap(Optional::stream)

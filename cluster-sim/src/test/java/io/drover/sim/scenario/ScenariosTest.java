@@ -6,6 +6,7 @@ import io.drover.api.RequestCodec;
 import io.drover.config.ConfigException;
 import io.drover.model.VmId;
 import io.drover.proto.v1.RequestContext;
+import io.drover.sim.shell.Defects;
 import io.grpc.MethodDescriptor;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.assertj.core.api.Assertions;
 import org.junit.jupiter.api.Order;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -53,6 +55,22 @@ class ScenariosTest {
                 .filteredOn(EVENT.asPredicate())
                 .isNotEmpty()
                 .noneMatch(INNER_WORD.asPredicate());
+    }
+
+    static Stream<Path> hypervScenarios() throws IOException {
+        return scenarios().stream()
+                .filter(file -> ScenarioFiles.read(file, warning -> {}).plan().hasRegistrations());
+    }
+
+    /** A scenario's expectations depend on its own settings, but the invariants do not. */
+    @ParameterizedTest
+    @MethodSource("hypervScenarios")
+    @Tag("search")
+    void noInvariantBreaksWithTheSettingsOfANewCluster(Path file) {
+        Scenario scenario = ScenarioFiles.read(file, warning -> {});
+        Play play = new Play(scenario.withPlan(scenario.plan().asNewHypervCluster()), Defects.NONE, 0);
+
+        assertThat(play.run()).isEmpty();
     }
 
     @Test
