@@ -41,6 +41,9 @@ final class CoreState {
     /** See {@link NodeEvent.ReturnedLate}. */
     boolean hasReturnedLate;
 
+    /** The last id before the latest late return; -1 if there was none. */
+    long returnedLateAt = -1;
+
     boolean isHostLeaving;
 
     /** When the host has booted; {@link Instant#MIN} if its hypervisor does not say. */

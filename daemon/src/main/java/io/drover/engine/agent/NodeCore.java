@@ -193,6 +193,9 @@ public final class NodeCore {
             core.allChanged();
         } else if (event instanceof NodeEvent.ReturnedLate late) {
             core.hasReturnedLate = late.isSo();
+            if (late.isSo()) {
+                core.returnedLateAt = core.lastId();
+            }
             core.allChanged();
         } else if (event instanceof NodeEvent.PausedByGuard paused) {
             core.tracked(paused.vm()).suspension.pausedByGuard();

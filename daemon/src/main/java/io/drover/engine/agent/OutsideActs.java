@@ -5,6 +5,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Grounds;
 import io.drover.model.event.Severity;
+import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -120,7 +121,11 @@ final class OutsideActs {
     boolean isStray(TrackedVm vm) {
         // A guest that runs under this lease cannot have been failed over, so it may well be the only one.
         boolean isLeftBehind = vm.presence.isOwn() && !(vm.presence.isOnlyReceived() && vm.is(GuestState.RUNNING));
-        if (!core.followsOthers() || vm.record() == null || isLeftBehind || vm.identity.isAmbiguous()) {
+        if (!core.followsOthers()
+                || vm.record() == null
+                || isLeftBehind
+                || hasOutlastedFailover(vm, vm.record().record())
+                || vm.identity.isAmbiguous()) {
             return false;
         }
         // Memory that was saved, or paused for a lease, may be older than the disks, unless it has just come with the
@@ -132,6 +137,18 @@ final class OutsideActs {
                         || isPausedByHand
                         || isFoundAgain(vm, vm.record().record()))
                 && !vm.record().record().phase().nodes().contains(core.self);
+    }
+
+    /**
+     * Whether nothing was there to stop the guest when the lease expired, and its VM has failed over since. Its memory
+     * may be older than the disks, so it must not take the VM back, even from an owner that cannot run it.
+     */
+    private boolean hasOutlastedFailover(TrackedVm vm, VmRecord record) {
+        GuestStatus guest = vm.guest();
+        return guest != null
+                && vm.presence.isUnchangedSince(core.returnedLateAt)
+                && !record.spec().isUnleased()
+                && DefinitionPath.isEarlier(guest.definition(), record.spec().definition());
     }
 
     /**

@@ -79,6 +79,11 @@ final class Presence {
         }
     }
 
+    /** Returns whether no poll after this id has found the guest newly registered or started. */
+    boolean isUnchangedSince(long id) {
+        return appearedAt <= id;
+    }
+
     boolean isOwn() {
         return state == State.OWN || isOnlyReceived();
     }
