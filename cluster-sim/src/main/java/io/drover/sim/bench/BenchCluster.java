@@ -75,11 +75,21 @@ final class BenchCluster implements AutoCloseable {
                         "json"));
         up.command().addAll(List.of(options));
         up.environment().putAll(environment);
+        useOwnEmulator(up, program);
         run(up.redirectOutput(answer.toFile()), parent.resolve("up.log"), UP_LIMIT);
         JsonNode tree = new JsonMapper().readTree(answer.toFile());
         List<String> agents = new ArrayList<>();
         tree.path("agents").forEach(agent -> agents.add(agent.asText()));
         return new BenchCluster(program, folder, home, agents);
+    }
+
+    /** Builds are comparable only on the same emulated hosts, and each would start the emulator beside its launcher. */
+    private static void useOwnEmulator(ProcessBuilder up, Path program) {
+        String own = System.getProperty(Bench.COMMAND_PROPERTY, program.toString());
+        if (!program.equals(Path.of(own))) {
+            // Only this variable overrides the launcher's command line.
+            up.environment().put("_JAVA_OPTIONS", "\"-D" + Bench.COMMAND_PROPERTY + "=" + own + "\"");
+        }
     }
 
     /** Connects to the first agent, with the cluster's credentials if it has any. */
