@@ -15,11 +15,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures an agent's footprint and startup time. */
@@ -43,9 +46,17 @@ final class AgentBench extends Bench {
 
     @Option(
             names = "--vms",
-            defaultValue = "0",
-            description = "Measure instead what the probes cost on one host with this many VMs, for the --idle time.")
-    private int vms;
+            split = ",",
+            paramLabel = "N",
+            description =
+                    "Measure instead what idle agents cost with so many VMs on each host, for the --idle time after a warm-up of the same length.")
+    private List<Integer> vms = new ArrayList<>();
+
+    @Option(names = "--hosts", defaultValue = "1", description = "With --vms: the number of hosts. Default: 1.")
+    private int hosts;
+
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
 
     private final Sample serving = new Sample();
     private final Sample joined = new Sample();
@@ -56,12 +67,16 @@ final class AgentBench extends Bench {
     void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(runs > 0, "--runs", runs, "> 0");
         require(idleSeconds >= 0, "--idle", idleSeconds, ">= 0");
-        if (vms > 0) {
-            try (BenchCluster cluster = BenchCluster.up(program(), folder, 1, hypervisor, vms)) {
-                ProbeCost.measure(cluster, vms, Duration.ofSeconds(idleSeconds), out(), figures);
-            }
+        if (vms.stream().anyMatch(count -> count > 0)) {
+            require(vms.stream().allMatch(count -> count > 0), "--vms", vms, "all > 0");
+            require(hosts > 0, "--hosts", hosts, "> 0");
+            Map<String, Path> builds = new LinkedHashMap<>(Map.of("this", program()));
+            baseline.program().ifPresent(other -> builds.put("baseline", other));
+            new IdleCost(builds, hypervisor, hosts, Duration.ofSeconds(idleSeconds), out(), figures)
+                    .measure(folder, vms);
             return;
         }
+        require(baseline.program().isEmpty(), "--baseline", "given", "only with --vms");
         List<Process> started = new ArrayList<>();
         try (BenchCluster cluster = BenchCluster.up(program(), folder, 3, hypervisor, 0);
                 Client first = cluster.client()) {

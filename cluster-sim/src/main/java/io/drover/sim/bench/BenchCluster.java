@@ -138,6 +138,14 @@ final class BenchCluster implements AutoCloseable {
         return command(program, home, List.of(arguments));
     }
 
+    /** Runs a drover command, which must succeed. */
+    void succeed(String... arguments) throws IOException, InterruptedException {
+        run(
+                command(arguments).redirectOutput(home.resolve("command.out").toFile()),
+                home.resolve("command.log"),
+                UP_LIMIT);
+    }
+
     /** Prepares a drover service without starting it. */
     ProcessBuilder service(String name, String node) {
         ProcessBuilder builder =

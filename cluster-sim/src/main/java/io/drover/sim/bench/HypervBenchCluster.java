@@ -1,7 +1,5 @@
 package io.drover.sim.bench;
 
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.model.event.Grounds;
 import io.drover.model.text.DurationText;
 import io.drover.proto.v1.Disk;
@@ -16,12 +14,6 @@ import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
-import java.net.Proxy;
-import java.net.URI;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +39,7 @@ final class HypervBenchCluster implements AutoCloseable {
 
     private final Setup setup;
     private final BenchCluster agents;
-    private final URI control;
+    private final EmulatorControl control;
     private final Client client;
     private final String loaded;
 
@@ -95,9 +87,7 @@ final class HypervBenchCluster implements AutoCloseable {
     private HypervBenchCluster(Setup setup, BenchCluster agents) throws IOException {
         this.setup = setup;
         this.agents = agents;
-        Path addresses = agents.folder().resolve("hyperv-hosts.json");
-        this.control = URI.create(
-                new JsonMapper().readTree(addresses.toFile()).path("control").asText());
+        this.control = new EmulatorControl(agents);
         String coordinator;
         try (Client any = agents.client()) {
             coordinator = any.status().getCoordinator();
@@ -123,7 +113,7 @@ final class HypervBenchCluster implements AutoCloseable {
     }
 
     private void load() {
-        ask("POST", "delay?ms=" + setup.delay().toMillis());
+        control.ask("POST", "delay?ms=" + setup.delay().toMillis());
         // Each request is answered when its VM runs.
         ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
         try {
@@ -150,7 +140,7 @@ final class HypervBenchCluster implements AutoCloseable {
 
     private void add(int number) {
         VmTemplate vm = EmulatedHosts.spec(number);
-        ask(
+        control.ask(
                 "POST",
                 "vm/create?on=false&vm=" + vm.name() + "&mib=" + (setup.memory() >> 20) + "&host=" + hostOf(loaded));
         client.add(spec(vm, PRIORITIES.get(number % PRIORITIES.size())), loaded);
@@ -194,7 +184,7 @@ final class HypervBenchCluster implements AutoCloseable {
     /** Ends the loaded node's processes, and cuts its host's power. Only Samba keeps its files open. */
     void cutPower() throws IOException {
         agents.crash(loaded);
-        ask("POST", "power-off?host=" + hostOf(loaded));
+        control.ask("POST", "power-off?host=" + hostOf(loaded));
     }
 
     List<Guest> guests() {
@@ -242,7 +232,7 @@ final class HypervBenchCluster implements AutoCloseable {
 
     /** Fails if a guest has run twice at once, or has lost data. */
     void requireNoHarm() throws IOException {
-        List<String> harm = ask("GET", "truth")
+        List<String> harm = control.ask("GET", "truth")
                 .lines()
                 .filter(line -> line.startsWith("DOUBLE ") || line.startsWith("LOST "))
                 .toList();
@@ -260,25 +250,10 @@ final class HypervBenchCluster implements AutoCloseable {
     }
 
     private List<List<String>> report(String name) {
-        return ask("GET", name)
+        return control.ask("GET", name)
                 .lines()
                 .map(line -> List.of(line.split(" ", -1)))
                 .toList();
-    }
-
-    @CanIgnoreReturnValue
-    private String ask(String method, String request) {
-        try {
-            HttpURLConnection call =
-                    (HttpURLConnection) control.resolve(request).toURL().openConnection(Proxy.NO_PROXY);
-            call.setRequestMethod(method);
-            call.setReadTimeout(Math.toIntExact(Duration.ofMinutes(1).toMillis()));
-            try (InputStream answer = call.getInputStream()) {
-                return new String(answer.readAllBytes(), StandardCharsets.UTF_8);
-            }
-        } catch (IOException e) {
-            throw new UncheckedIOException("the emulated hosts do not take " + request, e);
-        }
     }
 
     /** Kills the cluster and keeps its logs. An orderly stop would wait for every VM. */

@@ -144,6 +144,14 @@ public final class HypervHostsCommand implements Callable<Integer> {
                     + " DROVER_SIM_SAMBA_MIB, or on disk.")
     private int sambaMib;
 
+    @Option(
+            names = "--expected-vms",
+            paramLabel = "N",
+            defaultValue = "${env:DROVER_SIM_EXPECTED_VMS:-0}",
+            description =
+                    "VMs that will be created later. The more VMs, the less often each guest writes to its disk. Default: DROVER_SIM_EXPECTED_VMS, or 0.")
+    private long expectedVms;
+
     /** Names of misbehaviours, for help and completion. */
     static final class Names extends ArrayList<String> {
         private static final long serialVersionUID = 1;
@@ -214,7 +222,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 hasNewerProperties,
                 false,
                 speed,
-                TICK_MIN.plusMillis(vms),
+                TICK_MIN.plusMillis(vms + Math.max(0, expectedVms)),
                 sambaSettings());
     }
 

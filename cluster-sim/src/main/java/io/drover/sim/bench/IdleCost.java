@@ -1,0 +1,115 @@
+package io.drover.sim.bench;
+
+import io.drover.proto.v1.VmState;
+import io.drover.sim.lab.Waits;
+import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * Measures agents whose VMs run undisturbed. The builds run side by side, so that the machine's state affects them alike.
+ *
+ * @param builds the drover commands, by their names in the output
+ * @param time the length of the warm-up, and of the measurement
+ */
+record IdleCost(
+        Map<String, Path> builds, String hypervisor, int hosts, Duration time, PrintWriter out, RawFile figures) {
+    private static final Duration LOOK = Duration.ofSeconds(2);
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+
+    private record Row(String build, String role, ProcessHandle agent) {}
+
+    /** Measures new clusters for each number of VMs on a host. */
+    void measure(Path folder, List<Integer> sizes) throws IOException, InterruptedException {
+        out.printf(
+                "%% of a core over %d s; ALL adds the watchdog process and the ZooKeeper server%n", time.toSeconds());
+        out.printf("%5s  %-9s %-12s %7s %7s %7s %8s%n", "VMS", "BUILD", "ROLE", "PROBES", "AGENT", "ALL", "ALL MiB");
+        for (int vms : sizes) {
+            List<Row> rows = new ArrayList<>();
+            for (Map.Entry<String, Path> build : builds.entrySet()) {
+                BenchCluster cluster = up(build.getValue(), Files.createTempDirectory(folder, ""), vms);
+                String coordinator = awaitVms(cluster, vms);
+                for (int host = 1; host <= hosts; host++) {
+                    String node = "node" + host;
+                    rows.add(new Row(
+                            build.getKey(),
+                            node.equals(coordinator) ? "coordinator" : "member",
+                            cluster.process(node)));
+                }
+            }
+            Waits.pass(time);
+            watch(rows, vms);
+            BenchProcesses.endAll(folder);
+        }
+    }
+
+    private BenchCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
+        int total = hosts * vms;
+        if (!hypervisor.equals("hyperv-emulated")) {
+            return BenchCluster.up(program, folder, hosts, hypervisor, total);
+        }
+        // Adding VMs that already run takes a fraction of the time to start them.
+        BenchCluster cluster = BenchCluster.up(
+                program, folder, hosts, hypervisor, 0, Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)));
+        EmulatorControl control = new EmulatorControl(cluster);
+        for (int i = 0; i < total; i++) {
+            control.ask("POST", "vm/create?vm=vm" + i + "&mib=512&host=hv" + (i % hosts + 1));
+        }
+        cluster.succeed("vm", "add", "--all", "--yes", "--timeout", "3m");
+        return cluster;
+    }
+
+    /** Waits until all VMs run, and returns the coordinator. */
+    private String awaitVms(BenchCluster cluster, int vms) throws IOException {
+        try (Client client = cluster.client()) {
+            Waits.until(
+                    "all VMs run",
+                    LOOK,
+                    LIMIT,
+                    () -> client.status().getVmsList().stream()
+                                    .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
+                                    .count()
+                            == (long) hosts * vms);
+            return client.status().getCoordinator();
+        }
+    }
+
+    private void watch(List<Row> rows, int vms) throws IOException {
+        List<AgentMeter> meters = new ArrayList<>();
+        for (Row row : rows) {
+            meters.add(new AgentMeter(row.agent()));
+        }
+        long began = System.nanoTime();
+        while (System.nanoTime() - began < time.toNanos()) {
+            Waits.pass(AgentMeter.SAMPLE_EVERY);
+            for (AgentMeter meter : meters) {
+                meter.sample();
+            }
+        }
+        for (int i = 0; i < rows.size(); i++) {
+            print(rows.get(i), vms, meters.get(i).cost());
+        }
+    }
+
+    private void print(Row row, int vms, AgentMeter.Cost cost) throws IOException {
+        long mebibytes = cost.residentBytes() >> 20;
+        out.printf(
+                "%5d  %-9s %-12s %7.2f %7.2f %7.2f %8d%n",
+                vms, row.build(), row.role(), cost.probesPercent(), cost.agentPercent(), cost.allPercent(), mebibytes);
+        out.flush();
+        figures.write(figures.line("probes")
+                .put("vms", vms)
+                .put("hosts", hosts)
+                .put("build", row.build())
+                .put("role", row.role())
+                .put("probes_percent", cost.probesPercent())
+                .put("agent_percent", cost.agentPercent())
+                .put("all_percent", cost.allPercent())
+                .put("all_resident_mib", mebibytes));
+    }
+}
