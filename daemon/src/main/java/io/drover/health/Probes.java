@@ -24,7 +24,7 @@ import org.slf4j.LoggerFactory;
  */
 public final class Probes implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Probes.class);
-    private static final long IDLE_SECONDS = 1;
+    private static final long IDLE_SECONDS = 60;
     private static final long CLOSE_SECONDS = 2;
 
     private final ScheduledThreadPoolExecutor timer;

@@ -18,6 +18,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -31,6 +33,13 @@ public final class LostConfigurations {
     private final ShareFiles files;
     private final Set<VmId> lost = ConcurrentHashMap.newKeySet();
     private final AtomicBoolean isChecking = new AtomicBoolean();
+
+    /** A check may hang with its share, which a survey must not. */
+    private final Executor checker = Executors.newCachedThreadPool(task -> {
+        Thread thread = new Thread(task, "drover-configuration-check");
+        thread.setDaemon(true);
+        return thread;
+    });
 
     /** A file that was never seen may only be hidden from the agent's account. Used by one check at a time, like the turn. */
     private final Set<String> seen = new HashSet<>();
@@ -46,6 +55,11 @@ public final class LostConfigurations {
         return Set.copyOf(lost);
     }
 
+    /** Returns whether a VM is among {@link #vms}. */
+    public boolean contains(VmId vm) {
+        return lost.contains(vm);
+    }
+
     /**
      * Begins to check the suspects, and one of the other VMs in turn. Does not block.
      *
@@ -55,9 +69,7 @@ public final class LostConfigurations {
     public void check(List<VmSpec> registered, Predicate<VmSpec> isUnreadable) {
         lost.retainAll(registered.stream().map(VmSpec::id).collect(Collectors.toSet()));
         if (!registered.isEmpty() && isChecking.compareAndSet(false, true)) {
-            Thread thread = new Thread(() -> checkNow(registered, isUnreadable), "drover-configuration-check");
-            thread.setDaemon(true);
-            thread.start();
+            checker.execute(() -> checkNow(registered, isUnreadable));
         }
     }
 
@@ -66,7 +78,9 @@ public final class LostConfigurations {
             seen.retainAll(registered.stream().map(VmSpec::definition).collect(Collectors.toSet()));
             turn = (turn + 1) % registered.size();
             for (VmSpec vm : registered) {
-                if (isUnreadable.test(vm) || lost.contains(vm.id()) || vm.equals(registered.get(turn))) {
+                if (isUnreadable.test(vm)
+                        || lost.contains(vm.id())
+                        || vm.id().equals(registered.get(turn).id())) {
                     update(vm, isUnreadable.test(vm));
                 }
             }

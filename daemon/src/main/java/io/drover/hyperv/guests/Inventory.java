@@ -20,6 +20,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -318,7 +319,7 @@ public final class Inventory {
         String name = row.text("ElementName").orElse("");
         all.add(new SystemFacts(
                 guid,
-                names.getOrDefault(guid, VmId.of(name)),
+                Objects.requireNonNullElseGet(names.get(guid), () -> VmId.of(name)),
                 name,
                 enabledState,
                 word,

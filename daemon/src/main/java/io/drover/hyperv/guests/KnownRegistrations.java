@@ -147,7 +147,8 @@ public final class KnownRegistrations {
 
     /** Returns the registrations that are gone but may yet be removed, so that they go on barring this host. */
     public synchronized List<GuestStatus> lingering(Set<String> listed) {
-        return known.stringPropertyNames().stream()
+        return known.keySet().stream()
+                .map(Object::toString)
                 .filter(key -> key.startsWith(NAME))
                 .map(KnownRegistrations::guidIn)
                 .filter(guid -> !listed.contains(guid) && mayBeRemoved(guid))

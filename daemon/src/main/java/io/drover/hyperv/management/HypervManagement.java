@@ -242,6 +242,6 @@ public final class HypervManagement implements HostManagement {
 
     /** See {@link io.drover.hyperv.failover.LostConfigurations}. Makes no call. */
     public boolean hasLostConfiguration(VmId vm) {
-        return failovers.lost().vms().contains(vm);
+        return failovers.lost().contains(vm);
     }
 }

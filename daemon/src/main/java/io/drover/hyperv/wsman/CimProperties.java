@@ -1,9 +1,9 @@
 package io.drover.hyperv.wsman;
 
 import io.drover.platform.remote.RemoteText;
-import java.math.BigInteger;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,7 +13,6 @@ import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Function;
-import java.util.stream.Stream;
 
 /**
  * Named values with typed accessors. Names are case-insensitive, as in WMI. Accessors return empty for absent and nil
@@ -21,7 +20,8 @@ import java.util.stream.Stream;
  * {@link CimException} of kind {@link CimException.Kind#PROTOCOL}. Immutable and thread-safe.
  */
 public abstract sealed class CimProperties permits CimInstance, CimResult {
-    private static final BigInteger UINT64_MAX = BigInteger.ONE.shiftLeft(64).subtract(BigInteger.ONE);
+
+    private static final int DIGITS_MAX = 20;
 
     private final Map<String, List<CimValue>> values;
 
@@ -43,13 +43,17 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
 
     /** Returns the raw values: none if the property is absent, one for a scalar. */
     public final List<CimValue> values(String name) {
-        return values.getOrDefault(asReceived(name), List.of());
+        List<CimValue> exact = values.get(name);
+        return exact != null ? exact : values.getOrDefault(asReceived(name), List.of());
     }
 
     private String asReceived(String name) {
-        return values.containsKey(name)
-                ? name
-                : names().stream().filter(name::equalsIgnoreCase).findFirst().orElse(name);
+        for (String received : names()) {
+            if (received.equalsIgnoreCase(name)) {
+                return received;
+            }
+        }
+        return name;
     }
 
     /** Reads a string. */
@@ -64,7 +68,10 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
 
     /** Reads a string array, empty if absent. */
     public final List<String> texts(String name) {
-        return nonNil(name).map(value -> textOf(name, value)).toList();
+        return values(name).stream()
+                .filter(value -> !(value instanceof CimValue.Nil))
+                .map(value -> textOf(name, value))
+                .toList();
     }
 
     /** Reads a number from 0 to 65535. */
@@ -91,21 +98,15 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
      * {@link Long#compareUnsigned}. This suits masks. For sizes use {@link #count}.
      */
     public final OptionalLong uint64(String name) {
-        return scalar(name, "uint64", value -> unsigned(name, value).longValue())
+        return scalar(name, "uint64", value -> unsigned(name, value))
                 .map(OptionalLong::of)
                 .orElseGet(OptionalLong::empty);
     }
 
     /** Reads a non-negative count, such as a size in bytes, capped at 2^63 - 1. */
     public final OptionalLong count(String name) {
-        return scalar(
-                        name,
-                        "uint64",
-                        value -> unsigned(name, value)
-                                .min(BigInteger.valueOf(Long.MAX_VALUE))
-                                .longValue())
-                .map(OptionalLong::of)
-                .orElseGet(OptionalLong::empty);
+        OptionalLong bits = uint64(name);
+        return bits.orElse(0) < 0 ? OptionalLong.of(Long.MAX_VALUE) : bits;
     }
 
     /** Reads a signed integer of up to 64 bits. */
@@ -183,11 +184,13 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
     }
 
     private <T> List<T> array(String name, Function<CimValue, T> read) {
-        return nonNil(name).filter(value -> !isBlank(value)).map(read).toList();
-    }
-
-    private Stream<CimValue> nonNil(String name) {
-        return values(name).stream().filter(value -> !(value instanceof CimValue.Nil));
+        List<T> all = new ArrayList<>();
+        for (CimValue value : values(name)) {
+            if (!(value instanceof CimValue.Nil) && !isBlank(value)) {
+                all.add(read.apply(value));
+            }
+        }
+        return List.copyOf(all);
     }
 
     private static boolean isBlank(CimValue value) {
@@ -213,24 +216,25 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
     }
 
     private long number(String name, CimValue value, long max) {
-        BigInteger number = unsigned(name, value);
-        if (number.compareTo(BigInteger.valueOf(max)) > 0) {
+        long number = unsigned(name, value);
+        if (Long.compareUnsigned(number, max) > 0) {
             throw wrong(name, "a number up to " + max);
         }
-        return number.longValue();
+        return number;
     }
 
-    private BigInteger unsigned(String name, CimValue value) {
+    private long unsigned(String name, CimValue value) {
         String text = textOf(name, value).strip();
-        // Check the length first, because parsing a million digits is slow.
-        if (text.length() > 20 || !text.chars().allMatch(each -> each >= '0' && each <= '9')) {
-            throw wrong(name, "a number from 0");
+        for (int i = 0; i < text.length(); i++) {
+            if (text.charAt(i) < '0' || text.charAt(i) > '9' || i == DIGITS_MAX) {
+                throw wrong(name, "a number from 0");
+            }
         }
-        BigInteger number = new BigInteger(text);
-        if (number.compareTo(UINT64_MAX) > 0) {
+        try {
+            return Long.parseUnsignedLong(text);
+        } catch (NumberFormatException e) {
             throw wrong(name, "a number of 64 bits");
         }
-        return number;
     }
 
     private CimException wrong(String name, String expected) {

@@ -56,7 +56,9 @@ final class XmlElement {
     }
 
     Optional<String> attribute(String namespace, String localName) {
-        return Optional.ofNullable(attributes.get(new QName(namespace, localName)));
+        return attributes.isEmpty()
+                ? Optional.empty()
+                : Optional.ofNullable(attributes.get(new QName(namespace, localName)));
     }
 
     /** Returns the first descendant with this name, in any namespace. */

@@ -82,7 +82,7 @@ public final class HostTime implements LongSupplier {
             if (age == null || age.read(text, 0) <= 0) {
                 return 0;
             }
-            String seconds = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).split("\\s", 2)[0];
+            String seconds = new String(text.array(), 0, text.position(), StandardCharsets.US_ASCII).split(" ", 2)[0];
             return (long) (Double.parseDouble(seconds) * 1e9) - clock.getAsLong();
         } catch (IOException | NumberFormatException e) {
             return 0;

@@ -4,7 +4,8 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import java.util.concurrent.LinkedBlockingQueue;
+import java.util.concurrent.LinkedTransferQueue;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -25,30 +26,52 @@ public final class Workers implements Executor, AutoCloseable {
     /** The maximum number of queued calls. */
     public static final int QUEUE = 4096;
 
-    private static final long IDLE_SECONDS = 2;
+    private static final long IDLE_SECONDS = 10;
 
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
 
     private final ThreadPoolExecutor executor;
+    private final Backlog backlog = new Backlog();
 
     /** Creates a pool of {@link #THREADS} threads. */
     public Workers(String name) {
         this(name, THREADS);
     }
 
-    /**
-     * Creates a pool whose threads start on demand and expire quickly. Idle threads take turns, so an idle host's few
-     * calls would otherwise keep them all alive.
-     */
+    /** Creates a pool that starts a thread only if none is idle. All but one expire. */
     public Workers(String name, int threads) {
         AtomicInteger number = new AtomicInteger();
         executor = new ThreadPoolExecutor(
-                threads, threads, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(QUEUE), task -> {
+                1,
+                threads,
+                IDLE_SECONDS,
+                TimeUnit.SECONDS,
+                backlog,
+                task -> {
                     Thread thread = new Thread(task, name + "-" + number.incrementAndGet());
                     thread.setDaemon(true);
                     return thread;
-                });
-        executor.allowCoreThreadTimeOut(true);
+                },
+                backlog::keep);
+    }
+
+    /** An executor grows only when its queue refuses a task, so this one refuses whatever no idle thread takes. */
+    private static final class Backlog extends LinkedTransferQueue<Runnable> {
+        private static final long serialVersionUID = 1;
+
+        @Override
+        public boolean offer(Runnable task) {
+            return tryTransfer(task);
+        }
+
+        /** Queues a task for which the executor has no thread left. */
+        synchronized void keep(Runnable task, ThreadPoolExecutor executor) {
+            if (executor.isShutdown() || size() >= QUEUE) {
+                throw new RejectedExecutionException(
+                        executor.isShutdown() ? "the workers are closed" : QUEUE + " calls wait for a worker");
+            }
+            put(task);
+        }
     }
 
     @Override
@@ -67,7 +90,7 @@ public final class Workers implements Executor, AutoCloseable {
                     result.completeExceptionally(e);
                 }
             });
-        } catch (java.util.concurrent.RejectedExecutionException e) {
+        } catch (RejectedExecutionException e) {
             result.completeExceptionally(e);
         }
         return result;
