@@ -1,13 +1,19 @@
 package io.drover.runtime.hostsetup;
 
+import com.sun.jna.platform.win32.Kernel32;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
+import io.drover.platform.supervision.ProcessPriority;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the self-test's calls for processes and services on a Windows JVM. Part of win32.sh. */
 public final class MachineCheck {
     public static void main(String[] args) throws Exception {
-        Process shell = new ProcessBuilder("cmd.exe").start();
+        ProcessPriority.raise();
+        check("a service has high priority", priorityClass(ProcessHandle.current()) == 0x80);
+        Process shell = ProcessPriority.normal(List.of("cmd.exe")).start();
+        check("its child has normal priority", priorityClass(shell.toHandle()) == 0x20);
         shell.getInputStream().read();
         WindowsMachine.setSuspended((int) shell.pid(), false);
         WindowsMachine.setSuspended((int) shell.pid(), true);
@@ -31,6 +37,11 @@ public final class MachineCheck {
         } catch (RehearsalFailure e) {
             check("a missing agent is reported", e.getMessage().contains("does not run"));
         }
+    }
+
+    private static int priorityClass(ProcessHandle process) {
+        var handle = Kernel32.INSTANCE.OpenProcess(Kernel32.PROCESS_QUERY_INFORMATION, false, (int) process.pid());
+        return Kernel32.INSTANCE.GetPriorityClass(handle).intValue();
     }
 
     private static boolean isSpoolerRunning() throws Exception {

@@ -1,5 +1,6 @@
 package io.drover.health;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.model.node.HealthLevel;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
@@ -26,7 +27,7 @@ final class CommandCheck implements Check {
     public Observation run() throws InterruptedException {
         Process process;
         try {
-            process = new ProcessBuilder(command).redirectErrorStream(true).start();
+            process = ProcessPriority.normal(command).redirectErrorStream(true).start();
         } catch (IOException e) {
             return new Observation(HealthLevel.CRITICAL, "cannot be run: " + Evidence.of(e));
         }

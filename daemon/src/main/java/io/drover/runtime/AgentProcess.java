@@ -1,5 +1,6 @@
 package io.drover.runtime;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.cli.command.Services;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
@@ -76,7 +77,7 @@ public final class AgentProcess {
                 return LEFT;
             }
             Thread.setDefaultUncaughtExceptionHandler(AgentProcess::uncaught);
-            LogSetup.inBackground();
+            LogSetup.inBackground(); ProcessPriority.raise();
             Agent agent = Agent.start(config, configFile);
             CountDownLatch stopped = new CountDownLatch(1);
             // The agent limits its own closing, but the log may hang before or after that.
@@ -172,7 +173,8 @@ public final class AgentProcess {
             Optional<NodeTls> tls = config.tls().isPresent()
                     ? Optional.of(config.tls().get().load(InstantSource.system()))
                     : Optional.empty();
-            EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"), tls);
+            // A starved server ends sessions, and no failover is recorded without it.
+ProcessPriority.raise(); EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"), tls);
             return STOPPED;
         } catch (ConfigException e) {
             return notStarted(e);

@@ -1,5 +1,6 @@
 package io.drover.fencing.fenceagent;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
 import io.drover.platform.supervision.ProcessRunner;
@@ -38,7 +39,7 @@ final class AgentRun {
             throw new FencingException("there is no such program (expected: the absolute path of an executable file)");
         }
         try {
-            ProcessBuilder builder = new ProcessBuilder(List.of(program.toString()));
+            ProcessBuilder builder = ProcessPriority.normal(List.of(program.toString()));
             // Most agents are Python programs, and deprecation warnings would precede their real output.
             builder.environment().putIfAbsent("PYTHONWARNINGS", "ignore");
             return builder.start();

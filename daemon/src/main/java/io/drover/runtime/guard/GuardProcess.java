@@ -1,5 +1,6 @@
 package io.drover.runtime.guard;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WatchdogConfig;
@@ -106,7 +107,7 @@ public final class GuardProcess {
         GuardLock lock =
                 GuardLock.take(folder).orElseThrow(() -> new IOException("another watchdog process holds " + folder));
         try {
-            LogSetup.inBackground();
+            LogSetup.inBackground(); ProcessPriority.raise();
             new GuardProcess().guard(config, latest);
         } finally {
             lock.close();

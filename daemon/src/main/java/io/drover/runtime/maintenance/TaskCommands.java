@@ -1,5 +1,6 @@
 package io.drover.runtime.maintenance;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.config.MaintenanceConfig;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
@@ -94,7 +95,7 @@ final class TaskCommands implements HostTasks.Commands {
         Path log = folder.resolve(task == MaintenanceTask.COMMAND ? "update.log" : "reboot.log");
         try {
             Files.createDirectories(folder);
-            Process process = new ProcessBuilder(task == MaintenanceTask.COMMAND ? config.update() : config.reboot())
+            Process process = ProcessPriority.normal(task == MaintenanceTask.COMMAND ? config.update() : config.reboot())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

@@ -1,5 +1,6 @@
 package io.drover.hypervisor.qemu.guests;
 
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.qemu.host.OwnProcess;
@@ -34,7 +35,7 @@ public final class QemuProcess {
      * @throws HypervisorException if it does not start
      */
     static void start(String what, List<String> line, Path log) {
-        ProcessBuilder builder = new ProcessBuilder(unprivileged(line))
+        ProcessBuilder builder = ProcessPriority.normal(unprivileged(line))
                 .redirectInput(ProcessBuilder.Redirect.from(Path.of("/dev/null").toFile()))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());

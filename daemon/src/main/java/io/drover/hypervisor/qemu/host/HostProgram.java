@@ -1,5 +1,7 @@
 package io.drover.hypervisor.qemu.host;
 
+import io.drover.platform.supervision.ProcessPriority;
+import java.util.List;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
@@ -22,7 +24,7 @@ public final class HostProgram {
      */
     public static String run(String what, String remedy, String... line) {
         try {
-            Process process = new ProcessBuilder(line).redirectErrorStream(true).start();
+            Process process = ProcessPriority.normal(List.of(line)).redirectErrorStream(true).start();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
             OptionalInt code;
             try {
