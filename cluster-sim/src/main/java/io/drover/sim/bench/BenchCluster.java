@@ -3,6 +3,7 @@ package io.drover.sim.bench;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.drover.proto.client.DroverClient;
+import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -133,17 +134,19 @@ final class BenchCluster implements AutoCloseable {
         all.forEach(ProcessHandle::destroyForcibly);
     }
 
+    /** Kills a node's processes, and starts its agent again. */
+    void restart(String node) throws IOException {
+        ProcessHandle agent = process(node);
+        crash(node);
+        Waits.until("the agent of " + node + " exits", Duration.ofMillis(100), DOWN_LIMIT, () -> !agent.isAlive());
+        Files.writeString(
+                folder.resolve(node + ".pid"),
+                Long.toString(service("agent", node).start().pid()));
+    }
+
     /** Prepares a drover command that finds this cluster as an operator's would. */
     ProcessBuilder command(String... arguments) {
         return command(program, home, List.of(arguments));
-    }
-
-    /** Runs a drover command, which must succeed. */
-    void succeed(String... arguments) throws IOException, InterruptedException {
-        run(
-                command(arguments).redirectOutput(home.resolve("command.out").toFile()),
-                home.resolve("command.log"),
-                UP_LIMIT);
     }
 
     /** Prepares a drover service without starting it. */

@@ -143,14 +143,14 @@ final class HypervBenchCluster implements AutoCloseable {
         control.ask(
                 "POST",
                 "vm/create?on=false&vm=" + vm.name() + "&mib=" + (setup.memory() >> 20) + "&host=" + hostOf(loaded));
-        client.add(spec(vm, PRIORITIES.get(number % PRIORITIES.size())), loaded);
+        client.add(spec(vm, setup.memory(), PRIORITIES.get(number % PRIORITIES.size())), loaded);
     }
 
-    private VmSpec spec(VmTemplate vm, VmPriority priority) {
+    static VmSpec spec(VmTemplate vm, long memory, VmPriority priority) {
         return VmSpec.newBuilder()
                 .setName(vm.name())
                 .setHypervisorId(vm.id())
-                .setMemory(setup.memory())
+                .setMemory(memory)
                 .setCpus(vm.processors())
                 .addNetworks(vm.switchName())
                 .addDisks(Disk.newBuilder()

@@ -1,7 +1,14 @@
 package io.drover.sim.bench;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.drover.proto.v1.LeaseState;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmState;
+import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
+import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Files;
@@ -10,6 +17,10 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.stream.IntStream;
 
 /**
  * Measures agents whose VMs run undisturbed. The builds run side by side, so that the machine's state affects them alike.
@@ -21,6 +32,8 @@ record IdleCost(
         Map<String, Path> builds, String hypervisor, int hosts, Duration time, PrintWriter out, RawFile figures) {
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final long MEMORY = 512L << 20;
+    private static final int CALLERS = 32;
 
     private record Row(String build, String role, ProcessHandle agent) {}
 
@@ -53,15 +66,61 @@ record IdleCost(
         if (!hypervisor.equals("hyperv-emulated")) {
             return BenchCluster.up(program, folder, hosts, hypervisor, total);
         }
-        // Adding VMs that already run takes a fraction of the time to start them.
+
         BenchCluster cluster = BenchCluster.up(
                 program, folder, hosts, hypervisor, 0, Map.of("DROVER_SIM_EXPECTED_VMS", Integer.toString(total)));
+        useDefaultProbes(cluster);
+        addRunningVms(cluster, total);
+        return cluster;
+    }
+
+    /** A local cluster checks Hyper-V's settings sixty times as often as an installed one. */
+    private void useDefaultProbes(BenchCluster cluster) throws IOException {
+        YAMLMapper yaml = new YAMLMapper();
+        for (int host = 1; host <= hosts; host++) {
+            File config = cluster.config("node" + host).toFile();
+            yaml.writeValue(config, yaml.readValue(config, ObjectNode.class).without("probes"));
+            cluster.restart("node" + host);
+        }
+        try (Client client = cluster.client()) {
+            Waits.until(
+                    "all nodes have joined again",
+                    LOOK,
+                    LIMIT,
+                    () -> client.status().getNodesList().stream()
+                                    .filter(node ->
+                                            node.getIncarnation() > 1 && node.getState() == NodeState.NODE_STATE_UP)
+                                    .filter(node -> node.getLease() == LeaseState.LEASE_STATE_HELD
+                                            && node.getClosedForCount() == 0)
+                                    .count()
+                            == hosts);
+        }
+    }
+
+    /** That takes a fraction of the time to start them. */
+    private void addRunningVms(BenchCluster cluster, int total) throws IOException {
         EmulatorControl control = new EmulatorControl(cluster);
         for (int i = 0; i < total; i++) {
-            control.ask("POST", "vm/create?vm=vm" + i + "&mib=512&host=hv" + (i % hosts + 1));
+            control.ask(
+                    "POST",
+                    "vm/create?vm=" + EmulatedHosts.spec(i).name() + "&mib=" + (MEMORY >> 20) + "&host=hv"
+                            + (i % hosts + 1));
         }
-        cluster.succeed("vm", "add", "--all", "--yes", "--timeout", "3m");
-        return cluster;
+        // Each request waits for a report of the VM's host.
+        ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
+        try (Client client = cluster.client()) {
+            IntStream.range(0, total)
+                    .mapToObj(i -> CompletableFuture.runAsync(
+                            () -> client.add(
+                                    HypervBenchCluster.spec(
+                                            EmulatedHosts.spec(i), MEMORY, VmPriority.VM_PRIORITY_MEDIUM),
+                                    "node" + (i % hosts + 1)),
+                            callers))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } finally {
+            callers.shutdownNow();
+        }
     }
 
     /** Waits until all VMs run, and returns the coordinator. */
