@@ -230,13 +230,19 @@ class ArchitectureTest {
     }
 
     @Test
-void servicesStartOtherProgramsAtNormalPriority() {
-noClasses().that().resideOutsideOfPackages(inDrover("cli.."), inDrover("platform.supervision"))
-.should().callConstructor(ProcessBuilder.class, List.class).orShould().callConstructor(ProcessBuilder.class, String[].class)
-.because("ProcessPriority.normal keeps a program from inheriting the agent's priority").check(PRODUCTION);
-}
+    void servicesStartOtherProgramsAtNormalPriority() {
+        noClasses()
+                .that()
+                .resideOutsideOfPackages(inDrover("cli.."), inDrover("platform.supervision"))
+                .should()
+                .callConstructor(ProcessBuilder.class, List.class)
+                .orShould()
+                .callConstructor(ProcessBuilder.class, String[].class)
+                .because("ProcessPriority.normal keeps a program from inheriting the agent's priority")
+                .check(PRODUCTION);
+    }
 
-@ParameterizedTest
+    @ParameterizedTest
     @ValueSource(strings = {"model", "engine", "cli", "runtime", "platform"})
     void subpackagesHaveNoCycles(String parent) {
         slices().matching(inDrover(parent) + ".(*)..").should().beFreeOfCycles().check(PRODUCTION);

@@ -1,7 +1,7 @@
 package io.drover.health;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.model.node.HealthLevel;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -142,6 +142,8 @@ final class Agent implements AutoCloseable {
                         ? clock.instant().minus(lease.keeper().clockAhead())
                         : InstantSource.system().instant()));
         EventLoop loop = closing.add("event loop", new EventLoop("drover-loop", clock, Thread.NORM_PRIORITY));
+        // Shows that the loop is not blocked, also while it has nothing to do.
+        loop.every(Duration.ofMillis(250), () -> {});
         metrics.queueLengthFrom(loop::queueLength);
         Workers workers = closing.add("workers", new Workers("drover-worker"));
         Rehearsals rehearsals = new Rehearsals(config);

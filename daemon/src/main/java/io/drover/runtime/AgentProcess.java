@@ -1,6 +1,5 @@
 package io.drover.runtime;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.cli.command.Services;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
@@ -13,6 +12,7 @@ import io.drover.disk.DataDirectory;
 import io.drover.disk.FolderIdentity;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.problem.RequestException;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.process.LogSetup;
 import io.drover.tls.NodeTls;
@@ -77,7 +77,8 @@ public final class AgentProcess {
                 return LEFT;
             }
             Thread.setDefaultUncaughtExceptionHandler(AgentProcess::uncaught);
-            LogSetup.inBackground(); ProcessPriority.raise();
+            LogSetup.inBackground();
+            ProcessPriority.raise();
             Agent agent = Agent.start(config, configFile);
             CountDownLatch stopped = new CountDownLatch(1);
             // The agent limits its own closing, but the log may hang before or after that.
@@ -174,7 +175,8 @@ public final class AgentProcess {
                     ? Optional.of(config.tls().get().load(InstantSource.system()))
                     : Optional.empty();
             // A starved server ends sessions, and no failover is recorded without it.
-ProcessPriority.raise(); EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"), tls);
+            ProcessPriority.raise();
+            EnsembleServer.run(server, config.dataDirectory().resolve("zookeeper"), tls);
             return STOPPED;
         } catch (ConfigException e) {
             return notStarted(e);

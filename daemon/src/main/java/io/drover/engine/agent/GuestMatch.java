@@ -89,7 +89,8 @@ final class GuestMatch {
 
     /** Returns those of the guests under the VM's name that {@link #see} would not choose. */
     List<GuestStatus> othersAmong(List<GuestStatus> named) {
-        List<GuestStatus> fitting = named.stream().filter(this::fits).toList();
+        List<GuestStatus> fitting = new ArrayList<>(named);
+        fitting.removeIf(each -> !fits(each));
         List<GuestStatus> others = new ArrayList<>(named);
         if (!fitting.isEmpty()) {
             others.remove(chosen(fitting));
@@ -100,10 +101,12 @@ final class GuestMatch {
     /** The hypervisor lists guests in any order, and two of one name must not swap places. */
     private GuestStatus chosen(List<GuestStatus> fitting) {
         String before = guest == null ? "" : guest.hypervisorId();
-        return fitting.stream()
-                .filter(each -> each.hypervisorId().equals(before))
-                .findFirst()
-                .orElse(fitting.get(0));
+        for (GuestStatus each : fitting) {
+            if (each.hypervisorId().equals(before)) {
+                return each;
+            }
+        }
+        return fitting.get(0);
     }
 
     /** Notes the identifier that the VM's record has or will have; empty if that is unknown. */

@@ -39,6 +39,9 @@ final class Lookalikes {
      * @param others the guests of this name that are not the VM
      */
     boolean see(List<GuestStatus> others, @Nullable VmRecord record) {
+        if (others.isEmpty() && state == State.NONE) {
+            return false;
+        }
         List<GuestStatus> copies = others.stream()
                 .filter(guest -> record == null || guest.isOf(record.spec()))
                 .toList();

@@ -1,8 +1,8 @@
 package io.drover.fencing.fenceagent;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.fencing.FencingDeadline;
 import io.drover.fencing.FencingException;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -311,7 +311,7 @@ public final class Inventory {
 
     private void add(List<SystemFacts> all, CimProperties row, long memory, CimProperties state) {
         String guid = nameOf(row);
-        if (!isGuid(guid)) {
+        if (!seen.contains(guid) && !isGuid(guid)) {
             return;
         }
         int enabledState = state.uint16("EnabledState").orElse(0);

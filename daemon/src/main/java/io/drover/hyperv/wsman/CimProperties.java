@@ -26,7 +26,7 @@ public abstract sealed class CimProperties permits CimInstance, CimResult {
     private final Map<String, List<CimValue>> values;
 
     CimProperties(Map<String, ? extends List<CimValue>> values) {
-        Map<String, List<CimValue>> copy = new LinkedHashMap<>();
+        Map<String, List<CimValue>> copy = new LinkedHashMap<>(2 * values.size());
         values.forEach((name, each) -> copy.put(name, List.copyOf(each)));
         this.values = Collections.unmodifiableMap(copy);
     }

@@ -16,10 +16,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -38,9 +39,10 @@ final class HttpExchanges implements AutoCloseable {
 
     private final WsmanSettings settings;
     private final Prover prover;
+    private final ExecutorService threads = Executors.newCachedThreadPool(HttpExchanges::thread);
     private final HttpClient client;
     private final Semaphore connections;
-    private final Map<NotedBody, CompletableFuture<?>> underWay = new ConcurrentHashMap<>();
+    private final Map<NotedBody, Future<?>> underWay = new ConcurrentHashMap<>();
     private volatile boolean closed;
     private volatile Optional<X509Certificate> certificate = Optional.empty();
 
@@ -56,7 +58,7 @@ final class HttpExchanges implements AutoCloseable {
                 .followRedirects(HttpClient.Redirect.NEVER)
                 .proxy(HttpClient.Builder.NO_PROXY)
                 .connectTimeout(settings.limits().connectTimeout())
-                .executor(Executors.newCachedThreadPool(HttpExchanges::thread));
+                .executor(threads);
         settings.tls().ifPresent(builder::sslContext);
         this.isOnLoopback = settings.isOwnHost();
         this.client = builder.sslParameters(tlsParameters(settings)).build();
@@ -218,30 +220,43 @@ final class HttpExchanges implements AutoCloseable {
 
     private HttpResponse<byte[]> await(Envelopes.Request request, HttpRequest http, NotedBody body, Deadline deadline)
             throws Broken {
-        CompletableFuture<HttpResponse<byte[]>> answer = client.sendAsync(
-                http, headers -> new BoundedBody(settings.limits().answerBytes()));
+        Future<HttpResponse<byte[]>> answer = threads.submit(() -> exchange(http));
         underWay.put(body, answer);
         try {
             if (closed) {
-                throw cancelled(request, body.mayHaveBeenSent(), "the session is closed");
+                throw cancelled(request, !body.withdraw(), "the session is closed");
             }
             return answer.get(deadline.remainingNs(), TimeUnit.NANOSECONDS);
         } catch (TimeoutException e) {
             throw CimException.of(Kind.TIMED_OUT, about(request) + "no complete answer within " + deadline.whole())
-                    .outcomeUnknown(body.mayHaveBeenSent())
+                    .outcomeUnknown(!body.withdraw())
                     .cause(e)
                     .build();
         } catch (ExecutionException e) {
-            throw new Broken(e.getCause() == null ? e : e.getCause(), body.mayHaveBeenSent());
+            throw new Broken(e.getCause() == null ? e : e.getCause(), !body.withdraw());
         } catch (CancellationException e) {
-            throw cancelled(request, body.mayHaveBeenSent(), "the session was closed");
+            throw cancelled(request, !body.withdraw(), "the session was closed");
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw cancelled(request, body.mayHaveBeenSent(), "interrupted");
+            throw cancelled(request, !body.withdraw(), "interrupted");
         } finally {
             underWay.remove(body);
             // Closes the connection if the response is still pending, and otherwise does nothing.
             answer.cancel(true);
+        }
+    }
+
+    /**
+     * Blocks until it is interrupted, which cancels the exchange. {@code sendAsync} would answer through the common pool,
+     * which other work can block, and which starts a thread for each task on two processors.
+     */
+    private HttpResponse<byte[]> exchange(HttpRequest http) throws Exception {
+        try {
+            return client.send(
+                    http, headers -> new BoundedBody(settings.limits().answerBytes()));
+        } catch (IOException e) {
+            // The client wraps each failure to add its caller's stack.
+            throw e.getCause() instanceof Exception cause ? cause : e;
         }
     }
 

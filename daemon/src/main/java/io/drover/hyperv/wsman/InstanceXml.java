@@ -74,7 +74,8 @@ final class InstanceXml {
     }
 
     private static Map<String, List<CimValue>> properties(XmlElement element, CimNamespace namespace) {
-        Map<String, List<CimValue>> properties = new LinkedHashMap<>();
+        Map<String, List<CimValue>> properties =
+                new LinkedHashMap<>(2 * element.children().size());
         for (XmlElement each : element.children()) {
             properties
                     .computeIfAbsent(each.localName(), name -> new ArrayList<>(1))

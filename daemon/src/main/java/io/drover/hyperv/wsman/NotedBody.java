@@ -11,14 +11,17 @@ import java.util.concurrent.Flow;
  */
 final class NotedBody implements BodyPublisher {
     private final BodyPublisher bytes;
-    private volatile boolean asked;
+    private boolean asked;
+    private boolean isWithdrawn;
 
     NotedBody(String document) {
         this.bytes = BodyPublishers.ofString(document);
     }
 
-    boolean mayHaveBeenSent() {
-        return asked;
+    /** Keeps the body from being sent from now on. Returns false if it may have been sent already. */
+    synchronized boolean withdraw() {
+        isWithdrawn = true;
+        return !asked;
     }
 
     @Override
@@ -28,7 +31,13 @@ final class NotedBody implements BodyPublisher {
 
     @Override
     public void subscribe(Flow.Subscriber<? super ByteBuffer> subscriber) {
-        asked = true;
+        synchronized (this) {
+            if (isWithdrawn) {
+                // The exchange is being cancelled, which closes its connection.
+                return;
+            }
+            asked = true;
+        }
         bytes.subscribe(subscriber);
     }
 }

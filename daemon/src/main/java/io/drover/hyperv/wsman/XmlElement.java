@@ -52,7 +52,12 @@ final class XmlElement {
     }
 
     Optional<XmlElement> child(String namespace, String localName) {
-        return children.stream().filter(each -> each.is(namespace, localName)).findFirst();
+        for (XmlElement each : children) {
+            if (each.is(namespace, localName)) {
+                return Optional.of(each);
+            }
+        }
+        return Optional.empty();
     }
 
     Optional<String> attribute(String namespace, String localName) {

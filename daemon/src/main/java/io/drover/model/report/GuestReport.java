@@ -5,7 +5,9 @@ import io.drover.model.operation.MoveProgress;
 import io.drover.model.text.Printable;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
+import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An agent's report on one guest.
@@ -54,5 +56,27 @@ public record GuestReport(
     /** Whether the guest takes memory on its node. */
     public boolean isInMemory() {
         return state.isInMemory();
+    }
+
+    // Each report is compared with the last, and a record's own method is slow without the second compiler.
+    @Override
+    public boolean equals(@Nullable Object other) {
+        return other instanceof GuestReport that
+                && vm.equals(that.vm)
+                && state == that.state
+                && memory == that.memory
+                && message.equals(that.message)
+                && move.equals(that.move)
+                && isListed == that.isListed
+                && isExpected == that.isExpected
+                && Objects.equals(awaited, that.awaited)
+                && isWarmingUp == that.isWarmingUp
+                && vitals == that.vitals
+                && identifier.equals(that.identifier);
+    }
+
+    @Override
+    public int hashCode() {
+        return vm.hashCode();
     }
 }

@@ -1,6 +1,5 @@
 package io.drover.runtime.guard;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
 import io.drover.config.WatchdogConfig;
@@ -28,6 +27,7 @@ import io.drover.node.guard.Watchdog;
 import io.drover.node.lease.StandIn;
 import io.drover.node.port.AgentHost;
 import io.drover.platform.files.LogFile;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.Supervisor;
 import io.drover.runtime.host.HostTime;
 import io.drover.runtime.process.AgentClock;
@@ -107,7 +107,8 @@ public final class GuardProcess {
         GuardLock lock =
                 GuardLock.take(folder).orElseThrow(() -> new IOException("another watchdog process holds " + folder));
         try {
-            LogSetup.inBackground(); ProcessPriority.raise();
+            LogSetup.inBackground();
+            ProcessPriority.raise();
             new GuardProcess().guard(config, latest);
         } finally {
             lock.close();

@@ -1,11 +1,11 @@
 package io.drover.runtime.maintenance;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.config.MaintenanceConfig;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.text.DurationText;
 import io.drover.node.maintenance.HostTasks;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.IOException;
 import java.io.RandomAccessFile;
@@ -95,7 +95,8 @@ final class TaskCommands implements HostTasks.Commands {
         Path log = folder.resolve(task == MaintenanceTask.COMMAND ? "update.log" : "reboot.log");
         try {
             Files.createDirectories(folder);
-            Process process = ProcessPriority.normal(task == MaintenanceTask.COMMAND ? config.update() : config.reboot())
+            Process process = ProcessPriority.normal(
+                            task == MaintenanceTask.COMMAND ? config.update() : config.reboot())
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();

@@ -64,7 +64,6 @@ public final class EventLoop implements Loop, AutoCloseable {
         });
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
-        executor.scheduleWithFixedDelay(() -> lastTurnNanos = System.nanoTime(), 0, 250, TimeUnit.MILLISECONDS);
     }
 
     @Override
@@ -153,7 +152,7 @@ public final class EventLoop implements Loop, AutoCloseable {
         return executor.getQueue().size();
     }
 
-    /** Returns the time since the loop last ran, which grows while a task blocks it. */
+    /** Returns the time since a task last began. If the loop has a periodic task, this grows only while it is blocked. */
     public Duration sinceLastTurn() {
         return Duration.ofNanos(System.nanoTime() - lastTurnNanos);
     }
@@ -171,7 +170,8 @@ public final class EventLoop implements Loop, AutoCloseable {
         }
     }
 
-    private static void run(Runnable task) {
+    private void run(Runnable task) {
+        lastTurnNanos = System.nanoTime();
         try {
             task.run();
         } catch (RuntimeException | AssertionError e) {

@@ -1,10 +1,10 @@
 package io.drover.hypervisor.qemu.guests;
 
-import io.drover.platform.supervision.ProcessPriority;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.hypervisor.qemu.host.OwnProcess;
 import io.drover.hypervisor.qemu.qmp.QemuFailure;
+import io.drover.platform.supervision.ProcessPriority;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

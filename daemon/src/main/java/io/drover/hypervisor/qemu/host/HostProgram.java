@@ -1,13 +1,13 @@
 package io.drover.hypervisor.qemu.host;
 
-import io.drover.platform.supervision.ProcessPriority;
-import java.util.List;
 import io.drover.hypervisor.HypervisorException;
+import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.OptionalInt;
 
 /** Runs one of the host's short-lived programs. */
@@ -24,7 +24,9 @@ public final class HostProgram {
      */
     public static String run(String what, String remedy, String... line) {
         try {
-            Process process = ProcessPriority.normal(List.of(line)).redirectErrorStream(true).start();
+            Process process = ProcessPriority.normal(List.of(line))
+                    .redirectErrorStream(true)
+                    .start();
             ByteArrayOutputStream output = new ByteArrayOutputStream();
             OptionalInt code;
             try {
