@@ -8,6 +8,7 @@ import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
+import io.grpc.StatusRuntimeException;
 import java.io.File;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -83,17 +84,20 @@ record IdleCost(
             cluster.restart("node" + host);
         }
         try (Client client = cluster.client()) {
-            Waits.until(
-                    "all nodes have joined again",
-                    LOOK,
-                    LIMIT,
-                    () -> client.status().getNodesList().stream()
-                                    .filter(node ->
-                                            node.getIncarnation() > 1 && node.getState() == NodeState.NODE_STATE_UP)
-                                    .filter(node -> node.getLease() == LeaseState.LEASE_STATE_HELD
-                                            && node.getClosedForCount() == 0)
-                                    .count()
-                            == hosts);
+            Waits.until("all nodes have joined again", LOOK, LIMIT, () -> haveRejoined(client));
+        }
+    }
+
+    private boolean haveRejoined(Client client) {
+        try {
+            return client.status().getNodesList().stream()
+                            .filter(node -> node.getIncarnation() > 1 && node.getState() == NodeState.NODE_STATE_UP)
+                            .filter(node ->
+                                    node.getLease() == LeaseState.LEASE_STATE_HELD && node.getClosedForCount() == 0)
+                            .count()
+                    == hosts;
+        } catch (StatusRuntimeException e) {
+            return false; // The agent is still starting.
         }
     }
 
