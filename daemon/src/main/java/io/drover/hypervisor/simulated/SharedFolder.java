@@ -36,6 +36,7 @@ import java.nio.file.Path;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -73,6 +74,9 @@ final class SharedFolder {
 
     private static final String ENDING = ".json";
 
+    /** On the coarsest file systems, two changes within this time may leave the same timestamp. */
+    private static final Duration FILE_TIME_STEP = Duration.ofSeconds(2);
+
     /** Excludes threads of this process, since a file lock only excludes other processes. */
     private static final Map<Path, ReentrantLock> IN_PROCESS = new ConcurrentHashMap<>();
 
@@ -82,6 +86,10 @@ final class SharedFolder {
 
     /** Caches the last listing's guests by file content, since few change. Guarded by the lock. */
     private Map<String, SimulatedGuest> parsed = Map.of();
+
+    private final Map<NodeId, Polled> polled = new ConcurrentHashMap<>();
+
+    private record Polled(long changedAt, List<SimulatedGuest> guests) {}
 
     SharedFolder(Path directory) {
         this.root = directory.toAbsolutePath().normalize();
@@ -116,6 +124,24 @@ final class SharedFolder {
         } finally {
             inProcess.unlock();
         }
+    }
+
+    /**
+     * Like {@link #guests}, for a caller without the lock. An unchanged folder is not read again, so that the polls of many
+     * idle hosts do not queue for the lock. Guests' files are only ever renamed or deleted, which changes the folder's time.
+     */
+    List<SimulatedGuest> poll(NodeId node) {
+        long changedAt = root.resolve(node.value()).toFile().lastModified();
+        Polled last = polled.get(node);
+        if (last != null && last.changedAt == changedAt) {
+            return last.guests;
+        }
+        boolean isSettled = InstantSource.system().millis() - changedAt > FILE_TIME_STEP.toMillis();
+        List<SimulatedGuest> guests = List.copyOf(locked(() -> guests(node)));
+        if (isSettled) {
+            polled.put(node, new Polled(changedAt, guests));
+        }
+        return guests;
     }
 
     /** Returns a node's guests, sorted by name. */

@@ -62,7 +62,7 @@ public final class SimulatedHypervisor implements Hypervisor {
 
     @Override
     public HostLoad load() {
-        List<SimulatedGuest> guests = folder.locked(() -> folder.guests(node));
+        List<SimulatedGuest> guests = folder.poll(node);
         double cpus = guests.stream()
                 .filter(guest -> guest.state().isExecuting())
                 .mapToInt(guest -> guest.spec().cpus())
@@ -91,7 +91,7 @@ public final class SimulatedHypervisor implements Hypervisor {
 
     @Override
     public List<GuestStatus> guests() {
-        return folder.locked(() -> folder.guests(node)).stream()
+        return folder.poll(node).stream()
                 .map(guest -> guest.toStatus(migration.isSending(guest.spec().id())))
                 .toList();
     }
