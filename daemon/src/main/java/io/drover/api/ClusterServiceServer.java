@@ -57,16 +57,19 @@ public final class ClusterServiceServer implements BindableService {
     /** Short, because a node can answer by itself. */
     private static final Duration STATUS_LIMIT = Duration.ofSeconds(3);
 
+    /** Of each kind. With two, one that waits for a silent host does not hold up the rest. */
+    private static final int QUERIES_AT_ONCE = 2;
+
     private final ClusterAccess cluster;
     private final Map<MethodDescriptor<?, ?>, UnaryMethod<?, ?>> unary = new HashMap<>();
     private final ServerServiceDefinition.Builder service =
             ServerServiceDefinition.builder(ClusterServiceGrpc.getServiceDescriptor());
 
-    public ClusterServiceServer(ClusterAccess cluster, EventFeed events, InstantSource clock) {
+    public ClusterServiceServer(ClusterAccess cluster, EventFeed events, HistoryQueries history, InstantSource clock) {
         this.cluster = cluster;
         coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
         VmDiscovery discovery = new VmDiscovery(cluster);
-        coordinate(
+        query(
                 ClusterServiceGrpc.getDiscoverVmsMethod(),
                 request -> discovery.discover(request.getNode()).thenApply(AdoptionCodec::toProto));
         coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
@@ -86,7 +89,7 @@ public final class ClusterServiceServer implements BindableService {
         RequestCodec.methods().stream()
                 .filter(method -> !unary.containsKey(method))
                 .forEach(this::decide);
-        addQueries();
+        addQueries(history);
         add(
                 ClusterServiceGrpc.getParseTimeMethod(),
                 (request, out) -> Observers.answer(TimeQuery.answer(request, clock.instant()), out));
@@ -95,12 +98,12 @@ public final class ClusterServiceServer implements BindableService {
             Paging paging = new Paging(request.getPageSize(), request.getPageToken());
             Observers.answer(events.list(request, cluster.peers()).thenApply(paging::of), out);
         });
-        IncidentQuery incidents = new IncidentQuery(cluster, events);
-        add(ClusterServiceGrpc.getGetIncidentMethod(), (request, out) -> {
-            CompletableFuture<GetStatusResponse> now = new CompletableFuture<>();
-            status(GetStatusRequest.getDefaultInstance(), Observers.completing(now));
-            Observers.answer(incidents.answer(request, now), out);
-        });
+        IncidentQuery incidents = new IncidentQuery(cluster, events, history);
+        Turns incidentTurns = new Turns();
+        add(
+                ClusterServiceGrpc.getGetIncidentMethod(),
+                (request, out) ->
+                        Observers.answer(incidentTurns.next(() -> incidents.answer(request, wholeStatus())), out));
         service.addMethod(
                 ClusterServiceGrpc.getWatchOperationMethod(), ServerCalls.asyncServerStreamingCall(this::watch));
         service.addMethod(
@@ -120,17 +123,17 @@ public final class ClusterServiceServer implements BindableService {
         ((UnaryMethod<Q, R>) Objects.requireNonNull(unary.get(method))).invoke(request, out);
     }
 
-    private void addQueries() {
-        coordinate(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
-        coordinate(ClusterServiceGrpc.getGetConfigMethod(), request -> cluster.config());
-        coordinate(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
-        HistoryQueries history = new HistoryQueries(cluster);
-        coordinate(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
-        coordinate(ClusterServiceGrpc.getGetLoadMethod(), history::load);
-        coordinate(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
+    private void addQueries(HistoryQueries history) {
+        query(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
+        query(ClusterServiceGrpc.getGetConfigMethod(), request -> cluster.config());
+        query(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
+
+        query(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);
+        query(ClusterServiceGrpc.getGetLoadMethod(), history::load);
+        query(ClusterServiceGrpc.getGetBackupMethod(), request -> backup());
         coordinate(ClusterServiceGrpc.getGetQuorumMethod(), request -> quorum());
-        coordinate(ClusterServiceGrpc.getListOperationsMethod(), this::operations);
-        coordinate(ClusterServiceGrpc.getGetOperationMethod(), request -> operation(request.getId()));
+        query(ClusterServiceGrpc.getListOperationsMethod(), this::operations);
+        query(ClusterServiceGrpc.getGetOperationMethod(), request -> operation(request.getId()));
     }
 
     private <Q, R> void add(MethodDescriptor<Q, R> method, UnaryMethod<Q, R> handler) {
@@ -148,6 +151,12 @@ public final class ClusterServiceServer implements BindableService {
                         Optional.of(FORWARD_LIMIT),
                         out,
                         () -> Observers.answer(here.apply(request), out)));
+    }
+
+    /** Answers the calls of one method in turns, so that many callers need no more memory than a few. */
+    private <Q, R> void query(MethodDescriptor<Q, R> method, Function<Q, CompletionStage<R>> here) {
+        Turns turns = new Turns(QUERIES_AT_ONCE);
+        coordinate(method, request -> turns.next(() -> here.apply(request)));
     }
 
     private <Q, R extends Message> void decide(MethodDescriptor<Q, R> method) {
@@ -180,12 +189,19 @@ public final class ClusterServiceServer implements BindableService {
         return type.getMessageClass().cast(response.build());
     }
 
+    private CompletionStage<GetStatusResponse> wholeStatus() {
+        CompletableFuture<GetStatusResponse> now = new CompletableFuture<>();
+        status(GetStatusRequest.getDefaultInstance(), Observers.completing(now));
+        return now;
+    }
+
     private void status(GetStatusRequest request, StreamObserver<GetStatusResponse> out) {
         Paging paging = new Paging(request.getPageSize(), request.getPageToken());
         StreamObserver<GetStatusResponse> orLastKnown = Observers.of(
                 status -> out.onNext(FaultMessages.completed(status)),
                 failure -> {
-                    if (Status.fromThrowable(failure).getCode() == Status.Code.INVALID_ARGUMENT) {
+                    Status.Code code = Status.fromThrowable(failure).getCode();
+                    if (code == Status.Code.INVALID_ARGUMENT || code == Status.Code.RESOURCE_EXHAUSTED) {
                         out.onError(failure);
                     } else {
                         Observers.answer(cluster.lastKnown().thenApply(paging::of), out);

@@ -4,6 +4,7 @@ import io.drover.api.events.EventJournal;
 import io.drover.api.history.EventArchive;
 import io.drover.api.history.NewestEvents;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.platform.messages.Times;
 import io.drover.proto.client.EventFilter;
@@ -16,20 +17,14 @@ import io.drover.proto.v1.WatchEventsRequest;
 import io.drover.proto.v1.WatchEventsResponse;
 import io.grpc.Channel;
 import io.grpc.stub.ServerCallStreamObserver;
-import io.grpc.stub.StreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentSkipListSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Collects the cluster's events on demand. Each agent stores its own events and voters keep copies, so the
@@ -38,13 +33,18 @@ import org.jspecify.annotations.Nullable;
 public final class EventFeed {
     private static final int LIMIT_DEFAULT = 100;
     private static final int LIMIT_MOST = 10_000;
-    private static final long PEER_SECONDS = 2;
+    private static final Duration PEER_CALL = Duration.ofSeconds(2);
 
     private final NodeId self;
     private final EventJournal journal;
     private final EventArchive archive;
     private final InstantSource clock;
     private final Duration timeout;
+
+    /** Short queries do not wait behind searches. Several run at once, because each waits for a silent node. */
+    private final Turns shortGathered = new Turns(8);
+
+    private final Turns shortOwn = new Turns(8);
     private final Turns longOwn = new Turns();
     private final Turns longGathered = new Turns();
 
@@ -70,23 +70,24 @@ public final class EventFeed {
                         .addAllEvents(local(request, limit).toList())
                         .build())
                 : () -> gather(request, limit, peers);
-        if (limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty()) {
-            return answer.get();
-        }
+        boolean isShort = limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty();
         // The queues are separate, or two agents that query each other would deadlock.
-        return (isOwnOnly ? longOwn : longGathered).next(answer);
+        return (isShort ? (isOwnOnly ? shortOwn : shortGathered) : (isOwnOnly ? longOwn : longGathered)).next(answer);
     }
 
     private NewestEvents local(ListEventsRequest request, int limit) {
         EventFilter filter = new EventFilter(request);
         Instant horizon = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
         NewestEvents found = new NewestEvents(limit);
-        journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event)))
-                .forEach(event -> found.add(EventCodec.toProto(event)));
         // Agents up to 0.4.0 do not ask for copies, and would list them as duplicates.
         if (request.getIncludeCopies()) {
+            Instant lacking = archive.lacksOwnFrom(horizon);
             archive.search(request, found);
+            // The journal's files are slow to read. Asked again, because the search may have found a segment damaged.
+            horizon = TimeOrder.earlier(lacking, archive.lacksOwnFrom(horizon));
         }
+        journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event)))
+                .forEach(event -> found.add(EventCodec.toProto(event)));
         return found;
     }
 
@@ -102,50 +103,22 @@ public final class EventFeed {
                 .build();
         // Merge each response on arrival, so that only the newest events stay in memory at any cluster size.
         NewestEvents newest = local(question, limit);
-        Set<String> silent = new ConcurrentSkipListSet<>();
-        List<CompletableFuture<Void>> merged = new ArrayList<>();
-        peers.forEach((node, peer) -> merged.add(ask(peer, question)
-                .thenAccept(theirs -> {
-                    if (theirs == null) {
-                        silent.add(node.value());
-                        return;
-                    }
-                    // An older agent ignores the filters.
-                    theirs.getEventsList().stream()
-                            .filter(filter)
-                            .map(EventCodec::typed)
-                            .forEach(newest::add);
-                })
-                .toCompletableFuture()));
-        return CompletableFuture.allOf(merged.toArray(CompletableFuture<?>[]::new))
-                .thenApply(all -> ListEventsResponse.newBuilder()
+        return FanOut.ask(
+                        peers.keySet(),
+                        node -> Observers.call(
+                                        Optional.ofNullable(peers.get(node)),
+                                        ClusterServiceGrpc.getListEventsMethod(),
+                                        question,
+                                        PEER_CALL)
+                                // An older agent ignores the filters.
+                                .thenAccept(theirs -> theirs.getEventsList().stream()
+                                        .filter(filter)
+                                        .map(EventCodec::typed)
+                                        .forEach(newest::add)))
+                .thenApply(silent -> ListEventsResponse.newBuilder()
                         .addAllSilentNodes(silent)
                         .addAllEvents(newest.toList())
                         .build());
-    }
-
-    /** Returns one node's response; null if it does not respond in time. */
-    private static CompletionStage<@Nullable ListEventsResponse> ask(Channel peer, ListEventsRequest question) {
-        CompletableFuture<@Nullable ListEventsResponse> answer = new CompletableFuture<>();
-        ClusterServiceGrpc.newStub(peer)
-                .withDeadlineAfter(PEER_SECONDS, TimeUnit.SECONDS)
-                .listEvents(question, new StreamObserver<>() {
-                    @Override
-                    public void onNext(ListEventsResponse value) {
-                        answer.complete(value);
-                    }
-
-                    @Override
-                    public void onError(Throwable failure) {
-                        answer.complete(null);
-                    }
-
-                    @Override
-                    public void onCompleted() {
-                        answer.complete(null);
-                    }
-                });
-        return answer;
     }
 
     /** Streams new events from all currently reachable nodes until the caller cancels or stalls for too long. */

@@ -6,10 +6,12 @@ import io.drover.proto.v1.GetIncidentRequest;
 import io.drover.proto.v1.GetIncidentResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.ListEventsResponse;
+import io.drover.proto.v1.ListHostOutagesRequest;
+import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.Severity;
-import io.drover.proto.v1.VmAvailability;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -27,7 +29,10 @@ final class IncidentQuery {
     private final ClusterAccess cluster;
     private final EventFeed events;
 
-    IncidentQuery(ClusterAccess cluster, EventFeed events) {
+    private final HistoryQueries history;
+
+    IncidentQuery(ClusterAccess cluster, EventFeed events, HistoryQueries history) {
+        this.history = history;
         this.cluster = cluster;
         this.events = events;
     }
@@ -36,10 +41,13 @@ final class IncidentQuery {
         Instant since = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
         Instant until = request.hasUntil() ? Times.fromProto(request.getUntil()) : Instant.MAX;
         ListEventsRequest.Builder warnings = ListEventsRequest.newBuilder().setLeastSeverity(Severity.SEVERITY_WARNING);
+        ListHostOutagesRequest.Builder lost = ListHostOutagesRequest.newBuilder();
         if (request.hasUntil()) {
             warnings.setUntil(Times.toProto(until.plus(AFTERMATH)));
+            lost.setUntil(warnings.getUntil());
         }
-        CompletionStage<List<VmAvailability>> outages = new HistoryQueries(cluster).outages();
+        CompletionStage<List<Lapse>> outages =
+                history.hostOutages(lost.build()).thenApply(ListHostOutagesResponse::getOutagesList);
         return list(warnings, outages).thenCompose(found -> {
             GetIncidentResponse.Builder answer =
                     GetIncidentResponse.newBuilder().addAllSilentNodes(found.getSilentNodesList());
@@ -64,9 +72,7 @@ final class IncidentQuery {
     }
 
     private CompletionStage<Incident> tell(
-            Incidents.Span span,
-            CompletionStage<List<VmAvailability>> outages,
-            CompletionStage<GetStatusResponse> status) {
+            Incidents.Span span, CompletionStage<List<Lapse>> outages, CompletionStage<GetStatusResponse> status) {
         return list(
                         ListEventsRequest.newBuilder()
                                 .setSince(Times.toProto(span.needsFrom()))
@@ -76,13 +82,13 @@ final class IncidentQuery {
     }
 
     private CompletionStage<ListEventsResponse> list(
-            ListEventsRequest.Builder request, CompletionStage<List<VmAvailability>> outages) {
+            ListEventsRequest.Builder request, CompletionStage<List<Lapse>> outages) {
         return events.list(request.setLimit(EVENTS_MAX).build(), cluster.peers())
                 .thenCombine(
                         outages,
-                        (found, vms) -> found.toBuilder()
+                        (found, lapses) -> found.toBuilder()
                                 .clearEvents()
-                                .addAllEvents(OutageEvents.addTo(found.getEventsList(), vms))
+                                .addAllEvents(OutageEvents.addTo(found.getEventsList(), lapses))
                                 .build());
     }
 }

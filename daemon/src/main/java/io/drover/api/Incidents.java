@@ -224,9 +224,20 @@ final class Incidents {
         return outage;
     }
 
+    /** Searches by bisection, because it is called for each VM of a large outage. */
     private static Stream<Event> between(List<Event> events, Instant from, Instant to) {
-        return events.stream()
-                .filter(event -> !at(event).isBefore(from) && !at(event).isAfter(to));
+        int first = 0;
+        int end = events.size();
+        while (first < end) {
+            int middle = (first + end) >>> 1;
+            if (at(events.get(middle)).isBefore(from)) {
+                first = middle + 1;
+            } else {
+                end = middle;
+            }
+        }
+        return events.subList(first, events.size()).stream()
+                .takeWhile(event -> !at(event).isAfter(to));
     }
 
     private static Instant at(Event event) {

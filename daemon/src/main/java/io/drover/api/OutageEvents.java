@@ -1,14 +1,11 @@
 package io.drover.api;
 
-import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
-import io.drover.model.event.OutageCause;
 import io.drover.model.event.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
+import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Severity;
-import io.drover.proto.v1.VmAvailability;
-import io.drover.proto.v1.VmOutage;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -28,50 +25,45 @@ final class OutageEvents {
     private OutageEvents() {}
 
     /** Returns the events and the added ones, oldest first. */
-    static List<Event> addTo(List<Event> events, List<VmAvailability> vms) {
+    static List<Event> addTo(List<Event> events, List<Lapse> hostOutages) {
         Map<String, List<Event>> failovers = events.stream()
                 .filter(event -> event.getKind().equals(EventKind.VM_LOST_ITS_HOST.label()))
                 .collect(Collectors.groupingBy(Event::getSubject));
         List<Event> all = new ArrayList<>(events);
-        for (VmAvailability vm : vms) {
-            vm.getOutagesList().stream()
-                    .filter(outage -> outage.getCause().equals(OutageCause.HOST_LOST.label()))
-                    .filter(outage -> failovers.getOrDefault(vm.getVm(), List.of()).stream()
-                            .noneMatch(event -> covers(event, outage)))
-                    .forEach(outage -> all.addAll(events(vm.getVm(), outage)));
-        }
+        hostOutages.stream()
+                .filter(outage -> failovers.getOrDefault(outage.getVm(), List.of()).stream()
+                        .noneMatch(event -> covers(event, outage)))
+                .forEach(outage -> all.addAll(events(outage)));
         all.sort(Comparator.comparing(event -> Times.fromProto(event.getAt())));
         return all;
     }
 
     /** A failover that comes much later, for example after an operator's confirmation, is in another incident. */
-    private static boolean covers(Event failover, VmOutage outage) {
+    private static boolean covers(Event failover, Lapse outage) {
         Instant at = Times.fromProto(failover.getAt());
         Instant since = Times.fromProto(outage.getSince());
         return at.isAfter(since.minus(TOLERANCE))
-                && at.isBefore(TimeOrder.earlier(end(outage).plus(TOLERANCE), since.plus(Incidents.GAP)));
+                && at.isBefore(since.plus(Incidents.GAP))
+                && (!outage.hasUntil()
+                        || at.isBefore(Times.fromProto(outage.getUntil()).plus(TOLERANCE)));
     }
 
-    private static Instant end(VmOutage outage) {
-        return Times.fromProto(outage.getSince()).plus(Times.fromProto(outage.getLength()));
-    }
-
-    private static List<Event> events(String vm, VmOutage outage) {
+    private static List<Event> events(Lapse outage) {
         Event stop = Event.newBuilder()
                 .setAt(outage.getSince())
                 .setOrigin(outage.getHost())
                 .setSeverity(Severity.SEVERITY_WARNING)
                 .setTopic(Topic.VM.label())
                 .setKind(EventKind.VM_DOWN_WITH_HOST.label())
-                .setSubject(vm)
+                .setSubject(outage.getVm())
                 .setText("went down with " + outage.getHost())
                 .build();
         Event end = stop.toBuilder()
-                .setAt(Times.toProto(end(outage)))
+                .setAt(outage.getUntil())
                 .setSeverity(Severity.SEVERITY_INFO)
                 .setKind(EventKind.VM_WORKS_AGAIN.label())
                 .setText("its unplanned downtime has ended")
                 .build();
-        return outage.getOngoing() ? List.of(stop) : List.of(stop, end);
+        return outage.hasUntil() ? List.of(stop, end) : List.of(stop);
     }
 }

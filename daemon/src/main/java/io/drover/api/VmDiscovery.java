@@ -6,10 +6,8 @@ import io.drover.model.NodeId;
 import io.drover.proto.v1.DiscoveredVm;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.ListHostVmsRequest;
-import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.Status;
-import io.grpc.stub.ClientCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -90,15 +88,7 @@ final class VmDiscovery {
 
     /** Calls a node's agent. */
     <Q, R> CompletableFuture<R> call(NodeId node, MethodDescriptor<Q, R> method, Q request) {
-        CompletableFuture<R> answer = new CompletableFuture<>();
-        cluster.agent(node)
-                .ifPresentOrElse(
-                        agent -> ClientCalls.asyncUnaryCall(
-                                agent.newCall(method, CallOptions.DEFAULT.withDeadlineAfter(LIMIT)),
-                                request,
-                                Observers.of(answer::complete, answer::completeExceptionally, () -> {})),
-                        () -> answer.completeExceptionally(Status.UNAVAILABLE.asException()));
-        return answer;
+        return Observers.call(cluster.agent(node), method, request, LIMIT);
     }
 
     /** Says why a call failed. */

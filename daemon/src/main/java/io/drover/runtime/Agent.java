@@ -211,10 +211,11 @@ final class Agent implements AutoCloseable {
                 channels::to,
                 () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
         EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
-        ClusterServiceServer service =
-                new ClusterServiceServer(access, new EventFeed(config.node(), journal, archive, clock), clock);
+
         Histories histories =
                 closing.add("histories", new Histories(data.path(), memory.bootId(), archive, access, clock));
+        ClusterServiceServer service = new ClusterServiceServer(
+                access, new EventFeed(config.node(), journal, archive, clock), histories.queries(), clock);
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,

@@ -4,8 +4,10 @@ import io.drover.api.CapacityResponses;
 import io.drover.api.ClusterAccess;
 import io.drover.api.ConfigResponses;
 import io.drover.api.OperationResponses;
+import io.drover.api.SharedAnswer;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
+import io.drover.api.Turns;
 import io.drover.api.access.TlsProbe;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
@@ -96,6 +98,9 @@ final class AgentAccess implements ClusterAccess {
     private final Supplier<Optional<Fault>> ensembleOutage;
     private final Supplier<Optional<String>> hypervisorFailure;
     private final Validations validations = new Validations();
+    private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
+    private final SharedAnswer<ClusterView> records = new SharedAnswer<>(this::readRecords);
+    private final Turns staleStatuses = new Turns();
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
     private volatile GetStatusResponse lastRead = GetStatusResponse.getDefaultInstance();
@@ -171,6 +176,10 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> status() {
+        return statuses.get();
+    }
+
+    private CompletionStage<GetStatusResponse> buildStatus() {
         return orLastRound(view(), VIEW_AGE_MAX).thenApplyAsync(this::picture);
     }
 
@@ -214,17 +223,21 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> lastKnown() {
+        return orLastRound(records.get(), ELECTION)
+                .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
+                .handle((view, failure) -> staleStatuses.compute(() -> failure == null ? stale(view) : unread(failure)))
+                .thenCompose(Function.identity());
+    }
+
+    private CompletionStage<ClusterView> readRecords() {
         CompletionStage<List<Versioned<NodeRecord>>> nodes = store.list(RecordKind.NODES);
         CompletionStage<List<Versioned<VmRecord>>> vms = store.list(RecordKind.VMS);
         CompletionStage<SortedMap<OperationId, Operation>> operations =
                 store.list(RecordKind.OPERATIONS).thenCombine(store.list(RecordKind.STEPS), AgentAccess::withSteps);
         CompletionStage<List<Versioned<LiveNode>>> live = store.list(RecordKind.LIVE);
-        CompletionStage<ClusterView> read = nodes.thenCombine(live, AgentAccess::nodeViews)
+        return nodes.thenCombine(live, AgentAccess::nodeViews)
                 .thenCombine(vms, (known, stored) -> unjudged(known, byKey(stored, VmRecord::id)))
                 .thenCombine(operations, ClusterView::withOperations);
-        return orLastRound(read, ELECTION)
-                .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
-                .handleAsync((view, failure) -> failure == null ? stale(view) : unread(failure));
     }
 
     private static SortedMap<OperationId, Operation> withSteps(

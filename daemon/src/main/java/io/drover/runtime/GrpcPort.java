@@ -5,6 +5,7 @@ import io.drover.api.Forwarding;
 import io.drover.api.StrictRequests;
 import io.drover.api.access.Authorization;
 import io.drover.api.access.CallLimits;
+import io.drover.api.access.UnreadAnswers;
 import io.drover.config.HostPort;
 import io.drover.config.OwnName;
 import io.drover.model.problem.ErrorKind;
@@ -45,6 +46,7 @@ final class GrpcPort {
                 AgentCredentials.ofServer(tls)));
         services.forEach(builder::addService);
         builder.intercept(new StrictRequests());
+        builder.intercept(new UnreadAnswers());
         builder.handshakeTimeout(HANDSHAKE_SECONDS, TimeUnit.SECONDS);
         CallLimits limits = new CallLimits(System::nanoTime);
         // The interceptor that is added first runs last.

@@ -9,10 +9,8 @@ import io.drover.model.event.Topic;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.Incident;
+import io.drover.proto.v1.Lapse;
 import io.drover.proto.v1.Outage;
-import io.drover.proto.v1.VmAvailability;
-import io.drover.proto.v1.VmOutage;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,14 +79,12 @@ class IncidentsTest {
         assertThat(incident.getToDoList()).containsExactly("node hv1 is down");
     }
 
-    private static VmAvailability lostWithHost(String vm, long second, long seconds) {
-        return VmAvailability.newBuilder()
+    private static Lapse lostWithHost(String vm, long second, long seconds) {
+        return Lapse.newBuilder()
                 .setVm(vm)
-                .addOutages(VmOutage.newBuilder()
-                        .setCause("host_lost")
-                        .setHost("hv1")
-                        .setSince(Times.toProto(NOON.plusSeconds(second)))
-                        .setLength(Times.toProto(Duration.ofSeconds(seconds))))
+                .setHost("hv1")
+                .setSince(Times.toProto(NOON.plusSeconds(second)))
+                .setUntil(Times.toProto(NOON.plusSeconds(second + seconds)))
                 .build();
     }
 

@@ -107,6 +107,7 @@ public final class MethodRoles {
                 ReportServiceGrpc.getReportMethod(),
                 ChoreServiceGrpc.getRunChoreMethod(),
                 HistoryServiceGrpc.getListWatchesMethod(),
+                HistoryServiceGrpc.getListHostOutagesMethod(),
                 HistoryServiceGrpc.getListLoadMethod(),
                 HistoryServiceGrpc.getGetGuestLogMethod(),
                 HistoryServiceGrpc.getListEventSegmentsMethod(),

@@ -1,12 +1,16 @@
 package io.drover.api.history;
 
+import com.google.protobuf.ByteString;
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;
 import io.drover.proto.client.EventFilter;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.EventSegment;
 import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.Severity;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryIteratorException;
@@ -18,6 +22,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -56,7 +61,18 @@ public final class EventArchive {
     private final AtomicBoolean hasLostSegments = new AtomicBoolean();
     private boolean isFailing;
 
-    private record Summary(String name, String origin, Instant oldest, Instant newest, int bytes, String digest) {
+    /** By origin, the time of the newest event that was trimmed or lost. */
+    private final Map<String, Instant> droppedUntil = new ConcurrentHashMap<>();
+
+    private volatile Optional<Event> lastOwn = Optional.empty();
+
+    /**
+     * What is known of a segment without reading it.
+     *
+     * @param warnings its warnings and errors as an encoded segment: they are few, and each incident needs those of all time
+     */
+    private record Summary(
+            String name, String origin, Instant oldest, Instant newest, int bytes, ByteString warnings, String digest) {
         static Summary of(String name, EventSegment segment) {
             List<Event> events = segment.getEventsList();
             return new Summary(
@@ -65,10 +81,24 @@ public final class EventArchive {
                     NewestEvents.time(events.get(0)),
                     NewestEvents.time(events.get(events.size() - 1)),
                     segment.getSerializedSize(),
+                    EventSegment.newBuilder()
+                            .addAllEvents(events.stream()
+                                    .filter(event -> event.getSeverityValue() >= Severity.SEVERITY_WARNING_VALUE)
+                                    .toList())
+                            .build()
+                            .toByteString(),
                     digestOf(events.stream()
                             .map(event ->
                                     event.getSequence() + " " + event.getAt().getSeconds() + " "
                                             + event.getAt().getNanos())));
+        }
+
+        EventSegment decodedWarnings() {
+            try {
+                return EventSegment.parseFrom(warnings);
+            } catch (InvalidProtocolBufferException e) {
+                throw new AssertionError("this process has encoded them", e);
+            }
         }
 
         boolean overlaps(ListEventsRequest request) {
@@ -116,6 +146,21 @@ public final class EventArchive {
         trim();
     }
 
+    /** Like {@link #add}, for the next events of this node's journal, of which there must be at least one. */
+    void addOwn(List<Event> events) {
+        add(events);
+        lastOwn = Optional.of(events.get(events.size() - 1));
+    }
+
+    /** Returns from when on, at {@code since} or later, this node's journal may have events that a search does not find. */
+    public Instant lacksOwnFrom(Instant since) {
+        return lastOwn.filter(last -> Optional.ofNullable(droppedUntil.get(originOf(last)))
+                        .map(since::isAfter)
+                        .orElse(true))
+                .map(last -> TimeOrder.later(since, NewestEvents.time(last)))
+                .orElse(since);
+    }
+
     private void merge(String name, List<Event> events) {
         NewestEvents union = new NewestEvents(Integer.MAX_VALUE);
         read(name).getEventsList().forEach(union::add);
@@ -137,12 +182,13 @@ public final class EventArchive {
             segments.values().stream()
                     .min(Comparator.comparingLong((Summary each) -> -used.getOrDefault(each.origin(), 0L))
                             .thenComparing(Summary::newest))
-                    .map(Summary::name)
                     .ifPresent(this::delete);
         }
     }
 
-    private void delete(String name) {
+    private void delete(Summary segment) {
+        String name = segment.name();
+        droppedUntil.merge(segment.origin(), segment.newest(), TimeOrder::later);
         segments.remove(name);
         unsaved.remove(name);
         try {
@@ -178,7 +224,10 @@ public final class EventArchive {
                 .toList();
         for (Summary segment : newestFirst) {
             if (found.hasRoomFor(segment.newest())) {
-                segment(segment.name()).getEventsList().stream().filter(filter).forEach(found::add);
+                EventSegment events = request.getLeastSeverityValue() >= Severity.SEVERITY_WARNING_VALUE
+                        ? segment.decodedWarnings()
+                        : segment(segment.name());
+                events.getEventsList().stream().filter(filter).forEach(found::add);
             }
         }
     }
@@ -218,6 +267,7 @@ public final class EventArchive {
         } catch (IOException e) {
             LOG.warn("events: {} is skipped: {}", file, e.toString());
             if (expected != null && segments.remove(name, expected)) {
+                droppedUntil.merge(expected.origin(), expected.newest(), TimeOrder::later);
                 hasLostSegments.set(true);
             }
             return EventSegment.getDefaultInstance();

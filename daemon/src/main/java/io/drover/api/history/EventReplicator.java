@@ -65,7 +65,7 @@ public final class EventReplicator {
         }
         try {
             for (List<Event> batch = nextBatch(); !batch.isEmpty(); batch = nextBatch()) {
-                archive.add(batch);
+                archive.addOwn(batch);
             }
         } catch (RequestException e) {
             LOG.debug("events: the journal cannot be followed yet: {}", e.toString());

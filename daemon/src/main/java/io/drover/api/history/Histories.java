@@ -15,6 +15,8 @@ import io.drover.proto.v1.GetGuestLogResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.ListEventSegmentsRequest;
 import io.drover.proto.v1.ListEventSegmentsResponse;
+import io.drover.proto.v1.ListHostOutagesRequest;
+import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.ListLoadRequest;
 import io.drover.proto.v1.ListLoadResponse;
 import io.drover.proto.v1.ListWatchesRequest;
@@ -43,6 +45,10 @@ import org.slf4j.LoggerFactory;
  */
 public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase implements AutoCloseable {
     private static final Duration CALL = Duration.ofSeconds(2);
+
+    /** How often the coordinator reads new watches ahead of a query. A year of a large cluster takes many seconds. */
+    private static final Duration PREPARE_EVERY = Duration.ofSeconds(30);
+
     private static final Logger LOG = LoggerFactory.getLogger(Histories.class);
 
     private final ClusterAccess cluster;
@@ -55,6 +61,10 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     /** If the disk hangs, the voters' repeated calls block only one thread. */
     private final Turns segmentReads = new Turns();
 
+    private final Turns watchReads = new Turns();
+    private final Turns loadReads = new Turns();
+    private final HistoryQueries queries;
+    private volatile Instant prepareAt = Instant.MIN;
     private final Watcher watcher = new Watcher();
 
     /** The results of calls, which the next look passes to the watcher on its thread. */
@@ -68,6 +78,11 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.watches = new WatchFolder(dataDirectory.resolve("availability"));
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
+        this.queries = new HistoryQueries(cluster, clock);
+    }
+
+    public HistoryQueries queries() {
+        return queries;
     }
 
     /**
@@ -84,6 +99,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .orTimeout(CALL.toMillis(), TimeUnit.MILLISECONDS)
                         .join();
                 poll(view);
+                prepareQueries(view);
             } else if (isVoter) {
                 cluster.coordinator().ifPresent(this::copyFrom);
             }
@@ -105,6 +121,17 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         watcher.poll(view, view.now()).ifPresent(watches::put);
         for (NodeId host : watcher.dueLogs()) {
             cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
+        }
+    }
+
+    /** A new coordinator waits, because it probably has a failover to do first. */
+    private void prepareQueries(ClusterView view) {
+        if (view.now().isAfter(view.since().plus(PREPARE_EVERY))
+                && clock.instant().isAfter(prepareAt)) {
+            prepareAt = Instant.MAX;
+            queries.hostOutagesAsCoordinator(ListHostOutagesRequest.getDefaultInstance())
+                    .whenComplete(
+                            (outages, failure) -> prepareAt = clock.instant().plus(PREPARE_EVERY));
         }
     }
 
@@ -131,7 +158,14 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     @Override
     public void listWatches(ListWatchesRequest request, StreamObserver<ListWatchesResponse> out) {
-        Observers.answer(CompletableFuture.supplyAsync(() -> watches.after(Times.fromProto(request.getAfter()))), out);
+        Observers.answer(
+                watchReads.compute(() -> watches.after(Times.fromProto(request.getAfter()), request.getKnownList())),
+                out);
+    }
+
+    @Override
+    public void listHostOutages(ListHostOutagesRequest request, StreamObserver<ListHostOutagesResponse> out) {
+        Observers.answer(queries.hostOutagesAsCoordinator(request), out);
     }
 
     @Override
@@ -147,7 +181,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     @Override
     public void listLoad(ListLoadRequest request, StreamObserver<ListLoadResponse> out) {
         Observers.answer(
-                CompletableFuture.supplyAsync(() -> ListLoadResponse.newBuilder()
+                loadReads.compute(() -> ListLoadResponse.newBuilder()
                         .addAllPoints(load.lastDay(request.getVm(), clock.instant()))
                         .build()),
                 out);
@@ -168,9 +202,9 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     @Override
     public void getEventSegment(GetEventSegmentRequest request, StreamObserver<GetEventSegmentResponse> out) {
         Observers.answer(
-                segmentReads.next(() -> CompletableFuture.completedStage(GetEventSegmentResponse.newBuilder()
+                segmentReads.compute(() -> GetEventSegmentResponse.newBuilder()
                         .setSegment(events.segment(request.getName()))
-                        .build())),
+                        .build()),
                 out);
     }
 

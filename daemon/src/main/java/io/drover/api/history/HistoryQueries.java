@@ -2,6 +2,7 @@ package io.drover.api.history;
 
 import com.google.protobuf.Timestamp;
 import io.drover.api.ClusterAccess;
+import io.drover.api.FanOut;
 import io.drover.api.Observers;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -18,36 +19,34 @@ import io.drover.proto.v1.GetAvailabilityResponse;
 import io.drover.proto.v1.GetLoadRequest;
 import io.drover.proto.v1.GetLoadResponse;
 import io.drover.proto.v1.HistoryServiceGrpc;
+import io.drover.proto.v1.ListHostOutagesRequest;
+import io.drover.proto.v1.ListHostOutagesResponse;
 import io.drover.proto.v1.ListLoadRequest;
-import io.drover.proto.v1.ListLoadResponse;
-import io.drover.proto.v1.ListWatchesRequest;
-import io.drover.proto.v1.ListWatchesResponse;
 import io.drover.proto.v1.LoadPoint;
 import io.drover.proto.v1.VmAvailability;
-import io.drover.proto.v1.Watch;
-import io.grpc.Channel;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.time.ZoneId;
 import java.time.ZoneOffset;
-import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
-import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Gathers the agents' histories for an operator. Runs on the coordinator unless noted; thread-safe. */
 public final class HistoryQueries {
     private static final Duration CALL = Duration.ofSeconds(3);
+
+    /** Short, because a node can gather the watches by itself. */
+    private static final Duration COORDINATOR_CALL = Duration.ofSeconds(2);
+
+    private static final int HOST_OUTAGES_MAX = 10_000;
     private static final int VMS_MAX = 200;
     private static final int OUTAGES_MAX = 100;
 
@@ -61,7 +60,10 @@ public final class HistoryQueries {
 
     private final ClusterAccess cluster;
 
-    public HistoryQueries(ClusterAccess cluster) {
+    private final GatheredWatches watches;
+
+    HistoryQueries(ClusterAccess cluster, InstantSource clock) {
+        this.watches = new GatheredWatches(cluster, clock);
         this.cluster = cluster;
     }
 
@@ -71,46 +73,64 @@ public final class HistoryQueries {
             Instant since =
                     request.hasSince() ? TimeOrder.later(moment(request.getSince()), Instant.EPOCH) : Instant.EPOCH;
             Instant until = TimeOrder.earlier(view.now(), request.hasUntil() ? moment(request.getUntil()) : view.now());
-            Map<Timestamp, Watch> watches = new ConcurrentHashMap<>();
-            Set<NodeId> keepers = new TreeSet<>(view.voters().members());
-            keepers.add(cluster.self());
-            // An outage or a VM's membership may have begun at any time before the period.
-            return askEach(keepers, agent -> fetch(agent, Instant.EPOCH, watches))
-                    .thenApplyAsync(silent -> {
-                        GetAvailabilityResponse.Builder answer =
-                                GetAvailabilityResponse.newBuilder().addAllSilentNodes(silent);
-                        Set<String> current =
-                                view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
-                        Optional<Uptimes> uptimes = sumUp(watches.values(), current, since, until, zone);
-                        List<String> all = uptimes.map(Uptimes::vms).orElse(List.of());
-                        List<String> named = request.getVmsList().stream()
-                                .map(name -> all.contains(name) ? name : known(view, name))
-                                .toList();
-                        uptimes.ifPresent(found -> fill(answer, found, named.isEmpty() ? all : named, request));
-                        return answer.build();
-                    });
+            // The first page has fetched what the later ones need.
+            Instant enoughUntil = request.getSkip() == 0 ? Instant.MAX : until;
+            return watches.read(view.voters().members(), enoughUntil, (index, silent) -> {
+                GetAvailabilityResponse.Builder answer =
+                        GetAvailabilityResponse.newBuilder().addAllSilentNodes(silent);
+                Set<String> current =
+                        view.vms().keySet().stream().map(VmId::value).collect(Collectors.toSet());
+                Optional<Uptimes> uptimes = sumUp(index, current, since, until, zone);
+                List<String> all = uptimes.map(Uptimes::vms).orElse(List.of());
+                List<String> named = request.getVmsList().stream()
+                        .map(name -> all.contains(name) ? name : known(view, name))
+                        .toList();
+                uptimes.ifPresent(found -> fill(answer, found, named.isEmpty() ? all : named, request));
+                return answer.build();
+            });
         });
     }
 
-    /** Returns the outages of all VMs, from the agents that answer. Needs no coordinator. */
-    public CompletionStage<List<VmAvailability>> outages() {
-        Map<Timestamp, Watch> watches = new ConcurrentHashMap<>();
-        Set<NodeId> agents = new TreeSet<>(cluster.peers().keySet());
-        agents.add(cluster.self());
-        return askEach(agents, agent -> fetch(agent, Instant.EPOCH, watches))
-                .thenApplyAsync(silent -> end(watches.values()).stream()
-                        .map(end -> new Uptimes(watches.values(), Set.of(), Instant.EPOCH, end, ZoneOffset.UTC))
-                        .flatMap(uptimes -> uptimes.vms().stream().map(vm -> uptimes.of(vm, ALL_OUTAGES_MAX)))
-                        .toList());
+    /** Returns the latest outages that failed hosts have caused. Runs on any node, and needs no coordinator. */
+    public CompletionStage<ListHostOutagesResponse> hostOutages(ListHostOutagesRequest request) {
+        CompletionStage<ListHostOutagesResponse> prepared = cluster.coordinates()
+                ? hostOutagesAsCoordinator(request)
+                : Observers.call(
+                        cluster.coordinator(),
+                        HistoryServiceGrpc.getListHostOutagesMethod(),
+                        request,
+                        COORDINATOR_CALL);
+        return prepared.exceptionallyCompose(
+                failure -> hostOutagesFrom(cluster.peers().keySet(), request));
     }
 
-    private static Optional<Instant> end(Collection<Watch> watches) {
-        return watches.stream().map(watch -> Times.fromProto(watch.getUntil())).reduce(TimeOrder::later);
+    CompletionStage<ListHostOutagesResponse> hostOutagesAsCoordinator(ListHostOutagesRequest request) {
+        return cluster.withView(view -> view.voters().members())
+                .thenCompose(voters -> hostOutagesFrom(voters, request));
+    }
+
+    private CompletionStage<ListHostOutagesResponse> hostOutagesFrom(
+            Set<NodeId> keepers, ListHostOutagesRequest request) {
+        Instant until = request.hasUntil() ? Times.fromProto(request.getUntil()) : Instant.MAX;
+        return watches.read(
+                keepers,
+                Instant.MAX,
+                (index, silent) -> ListHostOutagesResponse.newBuilder()
+                        .addAllOutages(index.end()
+                                .map(end -> new Uptimes(
+                                                index,
+                                                Set.of(),
+                                                Instant.EPOCH,
+                                                TimeOrder.earlier(end, until),
+                                                ZoneOffset.UTC)
+                                        .hostOutages(HOST_OUTAGES_MAX))
+                                .orElse(List.of()))
+                        .build());
     }
 
     private static Optional<Uptimes> sumUp(
-            Collection<Watch> watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
-        return end(watches)
+            WatchIndex watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
+        return watches.end()
                 .map(seen -> seen.isBefore(until) && seen.plus(BEHIND).isAfter(until) ? seen : until)
                 .map(end -> new Uptimes(watches, current, since, end, zone))
                 .filter(uptimes -> uptimes.since().isBefore(uptimes.until()));
@@ -135,32 +155,6 @@ public final class HistoryQueries {
         }
     }
 
-    private static CompletionStage<?> fetch(Channel agent, Instant after, Map<Timestamp, Watch> found) {
-        CompletableFuture<ListWatchesResponse> answer = new CompletableFuture<>();
-        HistoryServiceGrpc.newStub(agent)
-                .withDeadlineAfter(CALL)
-                .listWatches(
-                        ListWatchesRequest.newBuilder()
-                                .setAfter(Times.toProto(after))
-                                .build(),
-                        Observers.completing(answer));
-        return answer.thenCompose(some -> {
-            some.getWatchesList().forEach(watch -> found.merge(watch.getSince(), watch, HistoryQueries::longer));
-            return some.getMore()
-                    ? fetch(
-                                    agent,
-                                    Times.fromProto(some.getWatches(some.getWatchesCount() - 1)
-                                            .getUntil()),
-                                    found)
-                            .thenApply(rest -> some)
-                    : CompletableFuture.completedStage(some);
-        });
-    }
-
-    private static Watch longer(Watch one, Watch other) {
-        return Times.fromProto(one.getUntil()).isAfter(Times.fromProto(other.getUntil())) ? one : other;
-    }
-
     public CompletionStage<GetLoadResponse> load(GetLoadRequest request) {
         if (request.getNode().isEmpty() == request.getVm().isEmpty()) {
             throw mistake("it must name either a node or a VM");
@@ -169,7 +163,7 @@ public final class HistoryQueries {
                 .thenCombine(cluster.hosts(request.getNode()), (view, hosts) -> {
                     String vm = request.getVm().isEmpty() ? "" : known(view, request.getVm());
                     SortedMap<Instant, LoadPoint> points = new ConcurrentSkipListMap<>();
-                    return askEach(hosts, agent -> fetch(agent, vm, points))
+                    return FanOut.ask(hosts, host -> fetch(host, vm, points))
                             .thenApply(silent -> GetLoadResponse.newBuilder()
                                     .addAllPoints(points.values())
                                     .addAllSilentNodes(silent)
@@ -178,30 +172,14 @@ public final class HistoryQueries {
                 .thenCompose(Function.identity());
     }
 
-    private static CompletionStage<?> fetch(Channel agent, String vm, Map<Instant, LoadPoint> found) {
-        CompletableFuture<ListLoadResponse> answer = new CompletableFuture<>();
-        HistoryServiceGrpc.newStub(agent)
-                .withDeadlineAfter(CALL)
-                .listLoad(ListLoadRequest.newBuilder().setVm(vm).build(), Observers.completing(answer));
-        return answer.thenAccept(own ->
-                own.getPointsList().forEach(point -> found.put(Times.fromProto(point.getAt()), point)));
-    }
-
-    /** Completes with the nodes that have not answered. */
-    private CompletionStage<List<String>> askEach(Collection<NodeId> nodes, Function<Channel, CompletionStage<?>> ask) {
-        Set<String> silent = new ConcurrentSkipListSet<>();
-        CompletableFuture<?>[] asked = nodes.stream()
-                .map(node -> cluster.agent(node)
-                        .map(agent -> ask.apply(agent).handle((answer, failure) -> failure == null))
-                        .orElse(CompletableFuture.completedStage(false))
-                        .thenAccept(hasAnswered -> {
-                            if (!hasAnswered) {
-                                silent.add(node.value());
-                            }
-                        })
-                        .toCompletableFuture())
-                .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(asked).thenApply(all -> List.copyOf(silent));
+    private CompletionStage<?> fetch(NodeId host, String vm, Map<Instant, LoadPoint> found) {
+        return Observers.call(
+                        cluster.agent(host),
+                        HistoryServiceGrpc.getListLoadMethod(),
+                        ListLoadRequest.newBuilder().setVm(vm).build(),
+                        CALL)
+                .thenAccept(own ->
+                        own.getPointsList().forEach(point -> found.put(Times.fromProto(point.getAt()), point)));
     }
 
     private static String known(ClusterView view, String name) {

@@ -53,6 +53,12 @@ final class PeriodMap<T> {
         return Optional.ofNullable(changes.lowerEntry(time)).flatMap(Map.Entry::getValue);
     }
 
+    /** Whether a period lies within one part. */
+    boolean covers(Instant from, Instant to) {
+        return at(from).isPresent()
+                && !Objects.requireNonNull(changes.higherKey(from)).isBefore(to);
+    }
+
     /** Returns all parts in order. Adjacent parts have different values. */
     List<Part<T>> parts() {
         return parts(Instant.MIN, Instant.MAX);

@@ -17,18 +17,17 @@ import java.time.ZoneId;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.PriorityQueue;
+import java.util.Queue;
 import java.util.Set;
-import java.util.function.Predicate;
 
 /** Sums watches up for each VM. Does no I/O. Not thread-safe. */
 public final class Uptimes {
-    private final PeriodMap<DownReason> gaps = new PeriodMap<>();
-    private final Map<String, List<PeriodMap.Part<Lapse>>> lapses = new HashMap<>();
-    private final Map<String, List<GuestRun>> runs = new HashMap<>();
-    private final VmMemberships memberships;
+    private final WatchIndex index;
+    private final List<WatchIndex.Head> watches;
+    private final List<PeriodMap.Part<DownReason>> gaps;
+    private final Set<String> current;
     private final Instant since;
     private final Instant until;
     private final Instant lastSeen;
@@ -42,40 +41,32 @@ public final class Uptimes {
      * @param zone where months begin
      */
     public Uptimes(Collection<Watch> watches, Set<String> current, Instant since, Instant until, ZoneId zone) {
-        List<Watch> inOrder = watches.stream()
-                .sorted(Comparator.comparing(watch -> Times.fromProto(watch.getSince())))
-                .toList();
-        Instant seen = Times.fromProto(inOrder.get(0).getSince());
+        this(WatchIndex.of(watches), current, since, until, zone);
+    }
+
+    /** The same for an index, which must not change while this is used. */
+    Uptimes(WatchIndex index, Set<String> current, Instant since, Instant until, ZoneId zone) {
+        this.index = index;
+        this.watches = index.watches();
+        this.current = current;
+        current.forEach(index::vm);
+        Instant seen = watches.get(0).since();
         this.since = TimeOrder.later(since, seen);
         this.until = until;
         this.zone = zone;
-        this.memberships = new VmMemberships(inOrder, current);
+        PeriodMap<DownReason> unwatched = new PeriodMap<>();
         Instant confirmed = seen;
-        for (Watch watch : inOrder) {
-            Instant start = Times.fromProto(watch.getSince());
+        for (WatchIndex.Head watch : watches) {
             // Only a watch that continues the previous one knows what became of that one's last seconds.
-            if (!start.equals(seen)) {
-                gaps.put(confirmed, start, DownReason.UNKNOWN);
+            if (!watch.since().equals(seen)) {
+                unwatched.put(confirmed, watch.since(), DownReason.UNKNOWN);
             }
-            read(watch);
-            seen = TimeOrder.later(seen, Times.fromProto(watch.getUntil()));
-            confirmed = TimeOrder.later(
-                    confirmed,
-                    Times.fromProto(watch.hasConfirmedUntil() ? watch.getConfirmedUntil() : watch.getUntil()));
+            seen = TimeOrder.later(seen, watch.until());
+            confirmed = TimeOrder.later(confirmed, watch.confirmedUntil());
         }
-        gaps.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
+        unwatched.put(until.isAfter(seen.plus(Watcher.GAP_MAX)) ? confirmed : seen, until, DownReason.UNKNOWN);
+        this.gaps = unwatched.parts();
         this.lastSeen = seen;
-    }
-
-    private void read(Watch watch) {
-        for (Lapse lapse : watch.getLapsesList()) {
-            Instant end = Times.fromProto(lapse.hasUntil() ? lapse.getUntil() : watch.getUntil());
-            lapses.computeIfAbsent(lapse.getVm(), vm -> new ArrayList<>())
-                    .add(new PeriodMap.Part<>(Times.fromProto(lapse.getSince()), end, lapse));
-        }
-        watch.getRunsList()
-                .forEach(run -> runs.computeIfAbsent(run.getVm(), vm -> new ArrayList<>())
-                        .add(run));
     }
 
     public Instant since() {
@@ -88,33 +79,62 @@ public final class Uptimes {
 
     /** Returns the VMs that are in the cluster now or were during the period, sorted by name. */
     public List<String> vms() {
-        return memberships.names().stream()
-                .filter(vm -> !memberships.isRemoved(vm) || wasMember(vm, since, until))
-                .sorted(NameOrder::compare)
+        return index.names().stream()
+                .filter(vm -> current.contains(vm)
+                        || !membership(vm).parts(since, until).isEmpty())
                 .toList();
     }
 
-    private boolean wasMember(String vm, Instant from, Instant to) {
-        return !memberships.of(vm).parts(from, to).isEmpty();
+    private PeriodMap<Boolean> membership(String vm) {
+        return VmMemberships.of(index.vm(vm), watches, current.contains(vm));
+    }
+
+    /** Returns up to this many of the latest outages that failed hosts have caused before the end of the period. */
+    List<Lapse> hostOutages(int limit) {
+        Queue<Lapse> latest = new PriorityQueue<>(
+                Comparator.comparingLong(lapse -> lapse.getSince().getSeconds()));
+        for (String vm : index.names()) {
+            for (PeriodMap.Part<DownReason> part : downtime(vm).parts()) {
+                if (part.value().cause() == OutageCause.HOST_LOST && part.from().isBefore(until)) {
+                    latest.add(lapse(vm, part));
+                }
+                if (latest.size() > limit) {
+                    latest.remove();
+                }
+            }
+        }
+        return latest.stream()
+                .sorted(Comparator.comparing(Lapse::getVm, NameOrder::compare))
+                .toList();
+    }
+
+    private Lapse lapse(String vm, PeriodMap.Part<DownReason> part) {
+        Lapse.Builder lapse = Lapse.newBuilder()
+                .setVm(vm)
+                .setSince(Times.toProto(part.from()))
+                .setCause(part.value().cause().label())
+                .setHost(part.value().host());
+        return (part.to().isBefore(lastSeen) ? lapse.setUntil(Times.toProto(part.to())) : lapse).build();
     }
 
     /** Returns a VM's months, and at most the given number of its latest outages. */
     public VmAvailability of(String vm, int outagesMax) {
         PeriodMap<DownReason> down = downtime(vm);
+        PeriodMap<Boolean> membership = membership(vm);
         VmAvailability.Builder answer = VmAvailability.newBuilder()
                 .setVm(vm)
-                .setRemoved(memberships.isRemoved(vm))
-                .setAll(sum(vm, down, since, until));
+                .setRemoved(!current.contains(vm))
+                .setAll(sum(membership, down, since, until));
         for (YearMonth month = YearMonth.from(since.atZone(zone));
                 start(month).isBefore(until);
                 month = month.plusMonths(1)) {
             Instant from = TimeOrder.later(since, start(month));
             Instant to = TimeOrder.earlier(until, start(month.plusMonths(1)));
-            if (wasMember(vm, from, to)) {
-                answer.addMonths(sum(vm, down, from, to).setMonth(month.toString()));
+            if (!membership.parts(from, to).isEmpty()) {
+                answer.addMonths(sum(membership, down, from, to).setMonth(month.toString()));
             }
         }
-        List<VmOutage> outages = memberships.of(vm).parts().stream()
+        List<VmOutage> outages = membership.parts().stream()
                 .flatMap(member -> down.parts(member.from(), member.to()).stream())
                 .filter(part -> !part.value().isUnknown()
                         && part.to().isAfter(since)
@@ -129,7 +149,7 @@ public final class Uptimes {
 
     /** Returns how a VM spent a part of the period. */
     public Uptime between(String vm, Instant from, Instant to) {
-        return sum(vm, downtime(vm), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
+        return sum(membership(vm), downtime(vm), TimeOrder.later(since, from), TimeOrder.earlier(until, to))
                 .build();
     }
 
@@ -139,17 +159,30 @@ public final class Uptimes {
 
     /** Returns a timeline that has no value where the VM was up. */
     private PeriodMap<DownReason> downtime(String vm) {
+        return index.vm(vm).downtime(gaps, this::resolve);
+    }
+
+    private PeriodMap<DownReason> resolve(List<VmHistory.Entry> entries) {
         PeriodMap<DownReason> down = new PeriodMap<>();
         PeriodMap<DownReason> presumed = new PeriodMap<>();
-        gaps.parts().forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
-        for (PeriodMap.Part<Lapse> part : lapses.getOrDefault(vm, List.of())) {
-            Lapse lapse = part.value();
-            down.put(part.from(), part.to(), DownReason.of(lapse.getCause(), lapse.getHost()));
-            if (lapse.getPresumedDown()) {
-                presumed.put(part.from(), part.to(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
+        List<GuestRun> runs = new ArrayList<>();
+        gaps.forEach(gap -> down.put(gap.from(), gap.to(), gap.value()));
+        for (int i = 0; i < entries.size(); i++) {
+            VmHistory.Entry entry = entries.get(i);
+            boolean isContinued = i + 1 < entries.size() && entries.get(i + 1).continues(entry);
+            if (entry.fact() instanceof GuestRun run) {
+                runs.add(run.toBuilder()
+                        .setSince(Times.toProto(entry.since()))
+                        .setUntil(Times.toProto(entry.until()))
+                        .build());
+            } else if (entry.fact() instanceof Lapse lapse && !isContinued) {
+                down.put(entry.since(), entry.until(), DownReason.of(lapse.getCause(), lapse.getHost()));
+                if (lapse.getPresumedDown()) {
+                    presumed.put(entry.since(), entry.until(), new DownReason(OutageCause.HOST_LOST, lapse.getHost()));
+                }
             }
         }
-        new UnseenTime(down, presumed, runs.getOrDefault(vm, List.of())).resolve();
+        new UnseenTime(down, presumed, runs).resolve();
         // An outage keeps its first cause and host.
         for (PeriodMap.Part<DownReason> part : down.parts()) {
             OutageCause cause = part.value().cause();
@@ -160,16 +193,25 @@ public final class Uptimes {
         return down;
     }
 
-    private Uptime.Builder sum(String vm, PeriodMap<DownReason> down, Instant from, Instant to) {
-        List<PeriodMap.Part<Boolean>> member = memberships.of(vm).parts(from, to);
-        List<PeriodMap.Part<DownReason>> parts = member.stream()
-                .flatMap(each -> down.parts(each.from(), each.to()).stream())
-                .toList();
-        Duration planned = length(parts, each -> each.cause().isPlanned());
-        Duration unplanned = length(parts, each -> each.cause().isUnplanned());
-        Duration unknown = length(parts, DownReason::isUnknown);
-        Duration up =
-                length(member, each -> true).minus(planned).minus(unplanned).minus(unknown);
+    private static Uptime.Builder sum(
+            PeriodMap<Boolean> membership, PeriodMap<DownReason> down, Instant from, Instant to) {
+        Duration up = Duration.ZERO;
+        Duration planned = Duration.ZERO;
+        Duration unplanned = Duration.ZERO;
+        Duration unknown = Duration.ZERO;
+        for (PeriodMap.Part<Boolean> member : membership.parts(from, to)) {
+            up = up.plus(member.length());
+            for (PeriodMap.Part<DownReason> part : down.parts(member.from(), member.to())) {
+                up = up.minus(part.length());
+                if (part.value().isUnknown()) {
+                    unknown = unknown.plus(part.length());
+                } else if (part.value().cause().isPlanned()) {
+                    planned = planned.plus(part.length());
+                } else {
+                    unplanned = unplanned.plus(part.length());
+                }
+            }
+        }
         Uptime.Builder sum = Uptime.newBuilder()
                 .setUp(Times.toProto(up))
                 .setPlanned(Times.toProto(planned))
@@ -177,13 +219,6 @@ public final class Uptimes {
                 .setUnknown(Times.toProto(unknown));
         long wanted = up.plus(unplanned).toMillis();
         return wanted == 0 ? sum : sum.setShare((double) up.toMillis() / wanted);
-    }
-
-    private static <T> Duration length(List<PeriodMap.Part<T>> parts, Predicate<T> counts) {
-        return parts.stream()
-                .filter(part -> counts.test(part.value()))
-                .map(PeriodMap.Part::length)
-                .reduce(Duration.ZERO, Duration::plus);
     }
 
     private VmOutage outage(PeriodMap.Part<DownReason> part) {

@@ -1,99 +1,100 @@
 package io.drover.api.history;
 
 import io.drover.model.TimeOrder;
-import io.drover.platform.messages.Times;
 import io.drover.proto.v1.Lapse;
-import io.drover.proto.v1.Watch;
 import java.time.Instant;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
-/** Finds when each VM was in the cluster. Not thread-safe. */
+/** Finds when one VM was in the cluster. */
 final class VmMemberships {
-    private final Map<String, PeriodMap<Boolean>> periods = new HashMap<>();
+    private final PeriodMap<Boolean> periods = new PeriodMap<>();
 
-    /** The current members, each with the last time at which it is known to have been one. */
-    private final Map<String, Instant> members = new HashMap<>();
+    /** While the VM is a member, the last time at which it is known to have been one. */
+    private @Nullable Instant memberAt;
 
-    /** Since when a VM may have been a member although no watch names it. */
+    /** Since when the VM may have been a member although no watch names it. */
     private Instant unlistedSince = Instant.MIN;
 
+    private VmMemberships() {}
+
     /**
-     * Reads the watches.
+     * Returns a timeline that has a value while the VM was in the cluster.
      *
      * @param watches oldest first
-     * @param current the VMs that are in the cluster now
+     * @param isCurrent whether the VM is in the cluster now
      */
-    VmMemberships(List<Watch> watches, Set<String> current) {
-        watches.forEach(this::read);
-        membersAre(current, unlistedSince);
+    static PeriodMap<Boolean> of(VmHistory vm, List<WatchIndex.Head> watches, boolean isCurrent) {
+        VmMemberships found = new VmMemberships();
+        found.read(vm, watches);
+        found.listed(isCurrent, found.unlistedSince);
+        return found.periods;
     }
 
-    private void read(Watch watch) {
-        Instant until = Times.fromProto(watch.getUntil());
-        // A deposed coordinator may watch on for a moment, and still lists the VMs that its successor removes.
-        boolean isOutdated = until.isBefore(unlistedSince);
-        if (watch.hasMembers() && !isOutdated) {
-            boolean isFirstList = unlistedSince.equals(Instant.MIN);
-            membersAre(
-                    Set.copyOf(watch.getMembers().getVmsList()),
-                    isFirstList ? Instant.MIN : Times.fromProto(watch.getSince()));
-        }
-        watch.getAddedMap().forEach((vm, at) -> {
-            leave(vm);
-            join(vm, Times.fromProto(at));
-        });
-        if (!isOutdated) {
-            for (Lapse lapse : watch.getLapsesList()) {
-                seen(lapse.getVm(), lapse.hasUntil() ? Times.fromProto(lapse.getUntil()) : until);
+    private void read(VmHistory vm, List<WatchIndex.Head> watches) {
+        List<VmHistory.Entry> entries = vm.entries();
+        int next = 0;
+        for (WatchIndex.Head watch : watches) {
+            // A deposed coordinator may watch on for a moment, and still lists the VMs that its successor removes.
+            boolean isOutdated = watch.until().isBefore(unlistedSince);
+            boolean hadList = !unlistedSince.equals(Instant.MIN);
+            if (watch.members().isPresent() && !isOutdated) {
+                listed(watch.members().get().get(vm.number()), hadList ? watch.since() : Instant.MIN);
             }
-        }
-        watch.getRemovedMap().forEach((vm, at) -> {
-            seen(vm, Times.fromProto(at));
-            leave(vm);
-        });
-        if (watch.getTracksRemovals() && !isOutdated) {
-            members.replaceAll((vm, at) -> TimeOrder.later(at, until));
-            if (watch.hasMembers() || !unlistedSince.equals(Instant.MIN)) {
-                unlistedSince = until;
+            while (next < entries.size() && entries.get(next).watch().since().equals(watch.since())) {
+                read(entries.get(next++), isOutdated);
+            }
+            if (watch.tracksRemovals() && !isOutdated) {
+                stayedUntil(watch.until());
+                if (watch.members().isPresent() || hadList) {
+                    unlistedSince = watch.until();
+                }
             }
         }
     }
 
-    private void membersAre(Set<String> names, Instant newSince) {
-        List.copyOf(members.keySet()).stream().filter(vm -> !names.contains(vm)).forEach(this::leave);
-        names.forEach(vm -> join(vm, newSince));
-    }
-
-    private void seen(String vm, Instant at) {
-        join(vm, unlistedSince);
-        members.merge(vm, at, TimeOrder::later);
-    }
-
-    private void join(String vm, Instant at) {
-        if (members.putIfAbsent(vm, at) == null) {
-            periods.computeIfAbsent(vm, name -> new PeriodMap<>()).put(at, Instant.MAX, true);
+    private void read(VmHistory.Entry entry, boolean isOutdated) {
+        if (entry.fact() == VmHistory.Mark.ADDED) {
+            leave();
+            join(entry.since());
+        } else if (entry.fact() == VmHistory.Mark.REMOVED) {
+            seen(entry.until());
+            leave();
+        } else if (entry.fact() instanceof Lapse && !isOutdated) {
+            seen(entry.until());
         }
     }
 
-    private void leave(String vm) {
-        Optional.ofNullable(members.remove(vm)).ifPresent(at -> of(vm).remove(at, Instant.MAX));
+    private void listed(boolean isMember, Instant newSince) {
+        if (isMember) {
+            join(newSince);
+        } else {
+            leave();
+        }
     }
 
-    /** Returns a timeline that has a value while the VM was in the cluster. */
-    PeriodMap<Boolean> of(String vm) {
-        return periods.getOrDefault(vm, new PeriodMap<>());
+    private void seen(Instant at) {
+        join(unlistedSince);
+        stayedUntil(at);
     }
 
-    /** Returns all VMs, including the removed ones. */
-    Set<String> names() {
-        return periods.keySet();
+    private void stayedUntil(Instant at) {
+        if (memberAt != null) {
+            memberAt = TimeOrder.later(memberAt, at);
+        }
     }
 
-    boolean isRemoved(String vm) {
-        return !members.containsKey(vm);
+    private void join(Instant at) {
+        if (memberAt == null) {
+            memberAt = at;
+            periods.put(at, Instant.MAX, true);
+        }
+    }
+
+    private void leave() {
+        if (memberAt != null) {
+            periods.remove(memberAt, Instant.MAX);
+            memberAt = null;
+        }
     }
 }

@@ -4,12 +4,14 @@ import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ListWatchesResponse;
 import io.drover.proto.v1.Watch;
+import io.drover.proto.v1.WatchedPeriod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -93,8 +95,8 @@ public final class WatchFolder implements AutoCloseable {
                 .orElse(Instant.EPOCH);
     }
 
-    /** Returns the first watches that end after a time. */
-    public synchronized ListWatchesResponse after(Instant time) {
+    /** Returns the first watches that end after a time, without those that lie within the caller's periods. */
+    public synchronized ListWatchesResponse after(Instant time, List<WatchedPeriod> periods) {
         ListWatchesResponse.Builder answer = ListWatchesResponse.newBuilder();
         if (newest.filter(last -> !Times.fromProto(last.getSince()).isAfter(time))
                 .isPresent()) {
@@ -103,15 +105,24 @@ public final class WatchFolder implements AutoCloseable {
         }
         NavigableMap<Instant, Path> files = files();
         long bytes = 0;
-        for (Path file : files.tailMap(Objects.requireNonNullElse(files.floorKey(time), time))
-                .values()) {
+        PeriodMap<Boolean> known = new PeriodMap<>();
+        periods.forEach(
+                period -> known.put(Times.fromProto(period.getSince()), Times.fromProto(period.getUntil()), true));
+        for (Map.Entry<Instant, Path> file : files.tailMap(Objects.requireNonNullElse(files.floorKey(time), time))
+                .entrySet()) {
+            Instant next = files.higherKey(file.getKey());
+            // The names are rounded down to milliseconds.
+            if (next != null && known.covers(file.getKey().plusMillis(1), next)) {
+                continue;
+            }
             if (bytes > ANSWER_BYTES) {
                 return answer.setMore(true).build();
             }
-            Optional<Watch> watch = read(file)
+            Optional<Watch> watch = read(file.getValue())
                     .map(stored -> newest.filter(last -> last.getSince().equals(stored.getSince()))
                             .orElse(stored))
-                    .filter(known -> end(known).isAfter(time));
+                    .filter(found ->
+                            end(found).isAfter(time) && !known.covers(Times.fromProto(found.getSince()), end(found)));
             watch.ifPresent(answer::addWatches);
             bytes += watch.map(Watch::getSerializedSize).orElse(0);
         }

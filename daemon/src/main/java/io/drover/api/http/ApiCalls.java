@@ -71,7 +71,7 @@ final class ApiCalls {
                 // The service has seen only the agent's certificate.
                 access.orElseThrow().restrictToken().accept(created.getToken(), visitor.isStillValid());
             }
-            return new Page(200, Page.JSON, ProtoJson.prettyBytes(answer));
+            return Page.of(answer);
         } catch (StatusRuntimeException e) {
             Problem problem = problem(e);
             return new Page(status(problem.getKind()), Page.JSON, ProtoJson.prettyBytes(problem));

@@ -1,6 +1,7 @@
 package io.drover.api.http;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.google.protobuf.Message;
 import io.drover.api.json.ProtoJson;
 import java.io.FilterOutputStream;
 import java.io.IOException;
@@ -14,6 +15,11 @@ import java.util.function.BooleanSupplier;
 final class Page {
     static final String JSON = "application/json";
     static final String EVENTS = "text/event-stream";
+
+    static final int UNKNOWN_LENGTH = -1;
+
+    /** Of an encoded message. Its JSON is about ten times as long. */
+    private static final int BUFFERED_BYTES_MAX = 256 << 10;
 
     private final int status;
     private final String type;
@@ -53,6 +59,13 @@ final class Page {
 
     static Page json(int status, String json) {
         return new Page(status, JSON, utf8(json));
+    }
+
+    /** Returns a message as JSON. A large one is converted while it is sent, and so is never in memory as text. */
+    static Page of(Message answer) {
+        return answer.getSerializedSize() <= BUFFERED_BYTES_MAX
+                ? new Page(200, JSON, ProtoJson.prettyBytes(answer))
+                : new Page(200, JSON, UNKNOWN_LENGTH, stream -> ProtoJson.writePretty(answer, stream));
     }
 
     static Page events(EventSource source) {
@@ -113,7 +126,7 @@ final class Page {
         return type.equals(EVENTS);
     }
 
-    /** Returns the body's size in bytes; 0 for a stream. */
+    /** Returns the body's size in bytes, or {@link #UNKNOWN_LENGTH}; 0 for a stream. */
     int length() {
         return length;
     }

@@ -61,7 +61,7 @@ final class Router implements HttpHandler {
             // Discard an unread body now. After the answer, that could swallow the next request of a TLS connection.
             exchange.getRequestBody().close();
             Semaphore places = page.isStream() ? streams : longAnswers;
-            if (!page.isStream() && page.length() < LONG_BYTES) {
+            if (!page.isStream() && page.length() != Page.UNKNOWN_LENGTH && page.length() < LONG_BYTES) {
                 answer(exchange, page);
             } else if (places.tryAcquire()) {
                 try {
@@ -176,7 +176,8 @@ final class Router implements HttpHandler {
             exchange.sendResponseHeaders(page.status(), -1);
             return;
         }
-        exchange.sendResponseHeaders(page.status(), page.length());
+        // The server sends chunks if the length is 0.
+        exchange.sendResponseHeaders(page.status(), Math.max(0, page.length()));
         page.writeTo(exchange.getResponseBody());
     }
 }

@@ -16,6 +16,7 @@ import com.google.protobuf.Duration;
 import com.google.protobuf.Message;
 import com.google.protobuf.Timestamp;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -76,7 +77,19 @@ public final class ProtoJson {
     /** Returns the message as indented UTF-8. List items are streamed, because a full tree would fill the heap. */
     public static byte[] prettyBytes(Message message) {
         ByteArrayBuilder bytes = new ByteArrayBuilder();
-        try (JsonGenerator generator = JSON.createGenerator(bytes).useDefaultPrettyPrinter()) {
+        try {
+            writePretty(message, bytes);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        return bytes.toByteArray();
+    }
+
+    /** Writes what {@link #prettyBytes} returns, and closes the stream. */
+    public static void writePretty(Message message, OutputStream out) throws IOException {
+        try (JsonGenerator generator = JSON.createGenerator(out)
+                .disable(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                .useDefaultPrettyPrinter()) {
             generator.writeStartObject();
             for (FieldDescriptor field : message.getDescriptorForType().getFields()) {
                 if (field.isRepeated()) {
@@ -94,10 +107,7 @@ public final class ProtoJson {
                 }
             }
             generator.writeEndObject();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
-        return bytes.toByteArray();
     }
 
     private static Optional<JsonNode> single(Message message, FieldDescriptor field) {

@@ -341,10 +341,10 @@ class AvailabilityTest {
 
         WatchFolder next = new WatchFolder(folder);
 
-        assertThat(next.after(Instant.EPOCH).getWatchesList()).isEqualTo(all);
-        assertThat(next.after(Times.fromProto(all.get(0).getUntil())).getWatchesList())
+        assertThat(next.after(Instant.EPOCH, List.of()).getWatchesList()).isEqualTo(all);
+        assertThat(next.after(Times.fromProto(all.get(0).getUntil()), List.of()).getWatchesList())
                 .containsExactly(all.get(1));
-        assertThat(next.after(next.end()).getWatchesList()).isEmpty();
+        assertThat(next.after(next.end(), List.of()).getWatchesList()).isEmpty();
     }
 
     @Test

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import com.google.protobuf.Timestamp;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.Severity;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.List;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -88,5 +90,38 @@ class EventArchiveTest {
         archive.add(events("a/b", 1, 1));
 
         assertThat(archive.digests()).isEmpty();
+    }
+
+    @Test
+    void warningsAreFoundWithoutTheDisk() throws IOException {
+        EventArchive archive = new EventArchive(folder);
+        Event warning = events("a", 9, 9).get(0).toBuilder()
+                .setSeverity(Severity.SEVERITY_WARNING)
+                .build();
+        archive.add(events("a", 1, 8));
+        archive.add(List.of(warning));
+        archive.flush();
+        Files.delete(folder.resolve("0-a.events"));
+
+        assertThat(search(
+                        archive,
+                        ListEventsRequest.newBuilder()
+                                .setLeastSeverity(Severity.SEVERITY_WARNING)
+                                .build(),
+                        10))
+                .containsExactly(warning);
+    }
+
+    @Test
+    void journalIsNeededOnlyForWhatIsNewOrTrimmed() {
+        EventArchive archive = new EventArchive(folder, 30_000);
+        assertThat(archive.lacksOwnFrom(Instant.MIN)).isEqualTo(Instant.MIN);
+
+        archive.addOwn(events("a", 1, 10));
+        assertThat(archive.lacksOwnFrom(Instant.MIN)).isEqualTo(Instant.ofEpochSecond(10));
+
+        archive.addOwn(events("a", 11, 6000));
+        assertThat(archive.lacksOwnFrom(Instant.MIN)).isEqualTo(Instant.MIN);
+        assertThat(archive.lacksOwnFrom(Instant.ofEpochSecond(5900))).isEqualTo(Instant.ofEpochSecond(6000));
     }
 }

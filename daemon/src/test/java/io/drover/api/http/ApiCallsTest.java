@@ -13,6 +13,8 @@ import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.DrainNodeResponse;
+import io.drover.proto.v1.GetBackupRequest;
+import io.drover.proto.v1.GetBackupResponse;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StartVmResponse;
@@ -97,6 +99,14 @@ class ApiCallsTest {
             assertThat(drain.getDeadline().getSeconds()).isEqualTo(90);
             assertThat(drain.getContext().getActor()).isEqualTo("127.0.0.1");
         });
+    }
+
+    @Test
+    void aLargeAnswerIsSentWhileItIsConverted() throws Exception {
+        HttpResponse<String> answer = post("GetBackup", "{}");
+
+        assertThat(answer.headers().firstValue("Transfer-Encoding")).contains("chunked");
+        assertThat(json(answer).path("text").asText()).hasSize(1 << 20);
     }
 
     @Test
@@ -259,6 +269,13 @@ class ApiCallsTest {
     }
 
     private final class Service extends ClusterServiceGrpc.ClusterServiceImplBase {
+        @Override
+        public void getBackup(GetBackupRequest request, StreamObserver<GetBackupResponse> out) {
+            out.onNext(
+                    GetBackupResponse.newBuilder().setText("x".repeat(1 << 20)).build());
+            out.onCompleted();
+        }
+
         @Override
         public void drainNode(DrainNodeRequest request, StreamObserver<DrainNodeResponse> out) {
             drains.add(request);

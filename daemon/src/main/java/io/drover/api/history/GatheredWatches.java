@@ -1,0 +1,113 @@
+package io.drover.api.history;
+
+import com.google.protobuf.Timestamp;
+import io.drover.api.ClusterAccess;
+import io.drover.api.FanOut;
+import io.drover.api.Observers;
+import io.drover.api.Turns;
+import io.drover.model.NodeId;
+import io.drover.proto.v1.HistoryServiceGrpc;
+import io.drover.proto.v1.ListWatchesRequest;
+import java.lang.ref.SoftReference;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.InstantSource;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+/** Keeps the watches of all agents in a {@link WatchIndex}, so that a query fetches only what is new. Thread-safe. */
+final class GatheredWatches {
+    private static final Duration CALL = Duration.ofSeconds(3);
+
+    /** The index then begins anew, and so forgets the watches and VMs that the agents have deleted. */
+    private static final Duration LIFETIME = Duration.ofDays(1);
+
+    private final ClusterAccess cluster;
+    private final InstantSource clock;
+
+    /** Guards the fields below. Within one turn, the answers of several agents lock the index. */
+    private final Turns turns = new Turns();
+
+    private SoftReference<WatchIndex> kept = new SoftReference<>(null);
+    private Instant expiresAt = Instant.MIN;
+    private List<String> lastSilent = List.of();
+
+    GatheredWatches(ClusterAccess cluster, InstantSource clock) {
+        this.cluster = cluster;
+        this.clock = clock;
+    }
+
+    /**
+     * Fetches new watches, and then answers a question. Questions run one at a time.
+     *
+     * @param keepers the nodes to ask beside this one. A new index asks all, because former voters keep their watches
+     * @param enoughUntil nobody is asked if the index reaches this time already
+     * @param question also gets the keepers that have not answered
+     */
+    <T> CompletionStage<T> read(
+            Set<NodeId> keepers, Instant enoughUntil, BiFunction<WatchIndex, List<String>, T> question) {
+        return turns.next(() -> {
+            WatchIndex old = clock.instant().isBefore(expiresAt) ? kept.get() : null;
+            if (old != null
+                    && old.end().filter(end -> !end.isBefore(enoughUntil)).isPresent()) {
+                return CompletableFuture.completedStage(question.apply(old, lastSilent));
+            }
+            WatchIndex index = old != null ? old : new WatchIndex();
+            Set<NodeId> asked = new TreeSet<>(keepers);
+            asked.add(cluster.self());
+            if (old == null) {
+                asked.addAll(cluster.peers().keySet());
+                kept = new SoftReference<>(index);
+                expiresAt = clock.instant().plus(LIFETIME);
+            }
+            return fetch(asked, index).thenApply(silent -> {
+                lastSilent = silent.stream()
+                        .map(NodeId::new)
+                        .filter(node -> keepers.contains(node) || node.equals(cluster.self()))
+                        .map(NodeId::value)
+                        .toList();
+                return question.apply(index, lastSilent);
+            });
+        });
+    }
+
+    /** The nodes have mostly the same watches, so those with more than one page send the rest one after the other. */
+    private CompletionStage<List<String>> fetch(Set<NodeId> nodes, WatchIndex index) {
+        Turns longFetches = new Turns();
+        return FanOut.ask(
+                nodes,
+                node -> fetchPage(node, Timestamp.getDefaultInstance(), index)
+                        .thenCompose(next -> next.isEmpty()
+                                ? CompletableFuture.<Void>completedStage(null)
+                                : longFetches.next(() -> fetchRest(node, next, index))));
+    }
+
+    private CompletionStage<Void> fetchRest(NodeId node, Optional<Timestamp> after, WatchIndex index) {
+        return after.isEmpty()
+                ? CompletableFuture.completedStage(null)
+                : fetchPage(node, after.get(), index).thenCompose(next -> fetchRest(node, next, index));
+    }
+
+    /** Completes with the start of the next page, if there is one. */
+    private CompletionStage<Optional<Timestamp>> fetchPage(NodeId node, Timestamp after, WatchIndex index) {
+        ListWatchesRequest.Builder request = ListWatchesRequest.newBuilder().setAfter(after);
+        synchronized (index) {
+            request.addAllKnown(index.known());
+        }
+        return Observers.call(cluster.agent(node), HistoryServiceGrpc.getListWatchesMethod(), request.build(), CALL)
+                .thenApply(page -> {
+                    synchronized (index) {
+                        page.getWatchesList().forEach(index::put);
+                    }
+                    return page.getMore()
+                            ? Optional.of(
+                                    page.getWatches(page.getWatchesCount() - 1).getUntil())
+                            : Optional.empty();
+                });
+    }
+}
