@@ -128,10 +128,7 @@ final class BenchCluster implements AutoCloseable {
 
     /** Kills a node's agent with all that it has started. */
     void crash(String node) throws IOException {
-        ProcessHandle agent = process(node);
-        List<ProcessHandle> all = agent.descendants().toList();
-        agent.destroyForcibly();
-        all.forEach(ProcessHandle::destroyForcibly);
+        BenchProcesses.killTree(process(node));
     }
 
     /** Kills a node's processes, and starts its agent again. */
@@ -172,7 +169,7 @@ final class BenchCluster implements AutoCloseable {
     }
 
     /** Uses a separate home folder, so the operator's commands still find their own local cluster. */
-    private static ProcessBuilder command(Path program, Path home, List<String> arguments) {
+    static ProcessBuilder command(Path program, Path home, List<String> arguments) {
         List<String> command = new ArrayList<>();
         command.add(program.toString());
         command.addAll(arguments);
@@ -181,7 +178,7 @@ final class BenchCluster implements AutoCloseable {
         return builder;
     }
 
-    private static void run(ProcessBuilder builder, Path log, Duration limit) throws IOException, InterruptedException {
+    static void run(ProcessBuilder builder, Path log, Duration limit) throws IOException, InterruptedException {
         Process process = builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {

@@ -44,6 +44,13 @@ final class BenchProcesses {
         });
     }
 
+    /** Kills a process with all that it has started. */
+    static void killTree(ProcessHandle parent) {
+        List<ProcessHandle> all = parent.descendants().toList();
+        parent.destroyForcibly();
+        all.forEach(ProcessHandle::destroyForcibly);
+    }
+
     /** Other programs may be the user's, such as a pager with one of the logs. */
     private static boolean worksIn(ProcessHandle process, Path folder) {
         String program = new File(process.info().command().orElse("")).getName();

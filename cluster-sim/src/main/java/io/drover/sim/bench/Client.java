@@ -53,6 +53,11 @@ final class Client implements AutoCloseable {
         return calls().getStatus(GetStatusRequest.getDefaultInstance());
     }
 
+    /** Fails instead of waiting for an agent that is not listening. */
+    GetStatusResponse statusAtOnce() {
+        return client.cluster(DEADLINE).getStatus(GetStatusRequest.getDefaultInstance());
+    }
+
     @Override
     public void close() {
         client.close();

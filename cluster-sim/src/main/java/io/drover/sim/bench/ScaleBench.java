@@ -9,7 +9,9 @@ import io.drover.sim.shell.LargeCluster;
 import io.drover.sim.shell.SimCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -46,7 +48,10 @@ final class ScaleBench extends Bench {
             description = "Hosts, and VMs on each. Default: ${DEFAULT-VALUE}.")
     private List<String> sizes = List.of();
 
-    @Option(names = "--seconds", defaultValue = "20", description = "Simulated length of each part. Default: 20.")
+    @Option(
+            names = "--seconds",
+            defaultValue = "20",
+            description = "Simulated length of each part; with --real, length of the rest. Default: 20.")
     private int seconds;
 
     @Option(
@@ -56,6 +61,13 @@ final class ScaleBench extends Bench {
             converter = Format.Converter.class,
             description = "table, json or yaml.")
     private Format output = Format.TABLE;
+
+    @Option(
+            names = "--real",
+            description =
+                    "Run real agents with gRPC, TLS, ZooKeeper and a year of history instead: a cold start, a drain, the"
+                            + " coordinator's death, and queries. Needs --size with 5 to 128 hosts.")
+    private boolean isReal;
 
     private record Size(int hosts, int vms) {}
 
@@ -126,9 +138,46 @@ final class ScaleBench extends Bench {
     }
 
     @Override
-    void measure(Path folder, RawFile figures) throws IOException {
+    void measure(Path folder, RawFile figures) throws IOException, InterruptedException {
         require(seconds > 0 && seconds <= 100, "--seconds", seconds, "1 to 100");
         List<Size> wanted = sizes.stream().map(this::size).toList();
+        if (isReal) {
+            require(
+                    wanted.stream().allMatch(size -> size.hosts >= ScaleCluster.VOTERS && size.hosts <= 128),
+                    "--size",
+                    String.join(",", sizes),
+                    "5 to 128 hosts with --real");
+            require(output == Format.TABLE, "--output", output, "table with --real; use --raw for JSON");
+            for (Size size : wanted) {
+                measureReal(size, Files.createTempDirectory(folder, "cluster"), figures);
+            }
+        } else {
+            measureSimulated(wanted, figures);
+        }
+    }
+
+    private void measureReal(Size size, Path folder, RawFile figures) throws IOException, InterruptedException {
+        out().printf("%d nodes, %d VMs%n", size.hosts, size.hosts * size.vms);
+        try (ScaleCluster cluster = new ScaleCluster(program(), folder, size.hosts)) {
+            new ScaleTrial(cluster, size.vms, (what, value, unit) -> {
+                        figures.write(figures.line(what)
+                                .put("nodes", size.hosts)
+                                .put("vms", size.hosts * size.vms)
+                                .put("value", value)
+                                .put("unit", unit));
+                        out().println(String.format(
+                                        Locale.ROOT,
+                                        unit.equals("s") ? "  %-58s %7.2f %s" : "  %-58s %7.0f %s",
+                                        what,
+                                        value,
+                                        unit)
+                                .stripTrailing());
+                    })
+                    .run(Duration.ofSeconds(seconds));
+        }
+    }
+
+    private void measureSimulated(List<Size> wanted, RawFile figures) throws IOException {
         if (output == Format.TABLE) {
             out().printf(
                             "%5s %6s %13s %13s %13s %13s %13s %9s %8s %9s%n",

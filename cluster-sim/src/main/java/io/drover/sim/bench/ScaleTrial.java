@@ -1,0 +1,323 @@
+package io.drover.sim.bench;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.drover.proto.v1.DrainNodeRequest;
+import io.drover.proto.v1.FailbackMode;
+import io.drover.proto.v1.GetAvailabilityRequest;
+import io.drover.proto.v1.GetBackupRequest;
+import io.drover.proto.v1.GetIncidentRequest;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.NodeState;
+import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VmState;
+import io.drover.sim.lab.Waits;
+import io.grpc.StatusRuntimeException;
+import java.io.File;
+import java.io.FileNotFoundException;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntConsumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** Takes a {@link ScaleCluster} through a cold start, a drain, the coordinator's death, and queries. */
+final class ScaleTrial {
+    private static final JsonMapper JSON = new JsonMapper();
+    private static final Duration LIMIT = Duration.ofMinutes(8);
+
+    /** A status of thousands of VMs is costly enough to slow what it observes. */
+    private static final Duration POLL = Duration.ofSeconds(3);
+
+    private static final int QUERIES_AT_ONCE = 100;
+
+    /** Takes each figure as soon as it is measured. */
+    interface Figures {
+        void add(String what, double value, String unit) throws IOException;
+    }
+
+    private interface Work {
+        void run() throws IOException, InterruptedException;
+    }
+
+    private final ScaleCluster cluster;
+    private final List<String> vms;
+    private final Figures figures;
+    private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
+
+    /** The node that gets all calls. Once the cluster runs, it is not the coordinator. */
+    private String asked;
+
+    ScaleTrial(ScaleCluster cluster, int vmsOfHost, Figures figures) {
+        this.cluster = cluster;
+        this.figures = figures;
+        this.vms = IntStream.range(0, cluster.nodes().size() * vmsOfHost)
+                .mapToObj(number -> "server-" + number)
+                .toList();
+        this.asked = cluster.nodes().get(0);
+    }
+
+    void run(Duration rest) throws IOException, InterruptedException {
+        PastYear year = new PastYear(cluster.nodes(), vms);
+        year.writeWatches(cluster.voters().stream().map(cluster::data).toList());
+        cluster.nodes().forEach(node -> year.writeEvents(node, cluster.data(node)));
+        time("form the cluster", this::start);
+        phase("add and start all VMs", this::addVms);
+        cluster.cutAllPower();
+        phase("cold start", () -> {
+            start();
+            awaitRunning();
+        });
+        phase("drain", this::drain);
+        phase("death of the coordinator's host", this::killCoordinator);
+        phase("rest", () -> rest(rest));
+        try (Client client = cluster.client(asked)) {
+            timeQueries(client);
+            phase(QUERIES_AT_ONCE + " queries at once", () -> flood(client));
+        }
+        figures.add("most heap of an agent, with garbage", cluster.peakHeap(), "MiB");
+        figures.add("longest garbage collection", cluster.longestCollection(), "ms");
+    }
+
+    private void start() throws IOException {
+        cluster.startVoters();
+        awaitUp(cluster.voters());
+        cluster.startOthers();
+        awaitUp(cluster.nodes());
+    }
+
+    private void awaitUp(List<String> nodes) {
+        await(
+                nodes.size() + " nodes are up",
+                () -> status.getQuorum().getAlive() == cluster.voters().size()
+                        && status.getNodesList().stream()
+                                        .filter(node -> node.getState() == NodeState.NODE_STATE_UP
+                                                && node.getClosedForCount() == 0)
+                                        .count()
+                                >= nodes.size());
+    }
+
+    private void addVms() throws IOException {
+        try (Client client = cluster.client(status.getCoordinator())) {
+            inParallel(
+                    32,
+                    vms.size(),
+                    number -> client.add(
+                            VmSpec.newBuilder()
+                                    .setName(vms.get(number))
+                                    .setMemory(128L << 20)
+                                    .setCpus(1)
+                                    .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
+                                    .setLiveMigratable(true)
+                                    .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
+                                    .setMaxRestarts(3)
+                                    .setMaxRelocates(3)
+                                    .build(),
+                            cluster.nodes().get(number % cluster.nodes().size())));
+        }
+        awaitRunning();
+    }
+
+    private void drain() throws IOException {
+        String node = cluster.nodes().get(cluster.nodes().size() - 1);
+        try (Client client = cluster.client(asked)) {
+            var unused = client.calls()
+                    .drainNode(DrainNodeRequest.newBuilder()
+                            .setContext(Client.context())
+                            .setNode(node)
+                            .build());
+        }
+        awaitEmpty(node);
+    }
+
+    private void killCoordinator() throws IOException {
+        String dead = status.getCoordinator();
+        cluster.cutPower(dead);
+        awaitEmpty(dead);
+    }
+
+    private void rest(Duration length) throws IOException {
+        Duration before = cluster.cpu(status.getCoordinator());
+        Waits.pass(length);
+        figures.add(
+                "coordinator at rest",
+                100.0 * cluster.cpu(status.getCoordinator()).minus(before).toMillis() / length.toMillis(),
+                "% of a core");
+    }
+
+    private void timeQueries(Client client) throws IOException, InterruptedException {
+        for (Map.Entry<String, Runnable> query : queries(client).entrySet()) {
+            time("call " + query.getKey() + ", first", query.getValue()::run);
+            time("call " + query.getKey() + ", again", query.getValue()::run);
+        }
+        for (String command : List.of("status", "incident", "availability " + vms.get(1), "availability --csv")) {
+            time("drover " + command, () -> cluster.command(asked, command));
+        }
+    }
+
+    private static SortedMap<String, Runnable> queries(Client client) {
+        return new TreeMap<>(Map.<String, Runnable>of(
+                "GetStatus",
+                client::status,
+                "GetIncident",
+                () -> require(
+                        client.calls()
+                                        .getIncident(GetIncidentRequest.getDefaultInstance())
+                                        .getPastCount()
+                                > 1,
+                        "past incidents"),
+                "GetAvailability",
+                () -> require(
+                        client.calls()
+                                        .getAvailability(GetAvailabilityRequest.getDefaultInstance())
+                                        .getVms(0)
+                                        .getMonthsCount()
+                                >= 12,
+                        "a year of uptime"),
+                "GetBackup",
+                () -> require(
+                        client.calls()
+                                        .getBackup(GetBackupRequest.getDefaultInstance())
+                                        .getVms()
+                                > 0,
+                        "VMs"),
+                "ListEvents",
+                () -> require(
+                        client.calls()
+                                        .listEvents(ListEventsRequest.newBuilder()
+                                                .setLimit(10_000)
+                                                .build())
+                                        .getEventsCount()
+                                > 0,
+                        "events")));
+    }
+
+    private static void require(boolean isThere, String what) {
+        if (!isThere) {
+            throw new IllegalStateException("an answer lacks " + what);
+        }
+    }
+
+    private void flood(Client client) throws IOException {
+        List<Runnable> queries = List.copyOf(queries(client).values());
+        AtomicInteger failed = new AtomicInteger();
+        inParallel(QUERIES_AT_ONCE, QUERIES_AT_ONCE, number -> {
+            try {
+                queries.get(number % queries.size()).run();
+            } catch (StatusRuntimeException e) {
+                failed.incrementAndGet();
+            }
+        });
+        figures.add("queries refused or timed out", failed.get(), "");
+    }
+
+    private static void inParallel(int threads, int count, IntConsumer task) {
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
+        try {
+            IntStream.range(0, count)
+                    .mapToObj(number -> CompletableFuture.runAsync(() -> task.accept(number), pool))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        } finally {
+            pool.shutdownNow();
+        }
+    }
+
+    private void awaitEmpty(String node) {
+        await(
+                "all VMs have left " + node,
+                () -> areRunning()
+                        && status.getVmsList().stream()
+                                .noneMatch(vm -> vm.getNode().equals(node)));
+    }
+
+    private void awaitRunning() {
+        await("all VMs run", this::areRunning);
+    }
+
+    private boolean areRunning() {
+        return status.getVmsList().stream()
+                        .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
+                        .count()
+                == vms.size();
+    }
+
+    private void await(String what, BooleanSupplier isSo) {
+        Waits.until(what, POLL, LIMIT, () -> {
+            cluster.requireAlive();
+            // A connection that was kept would back off for longer than an agent takes to start.
+            try (Client client = cluster.client(asked)) {
+                status = client.statusAtOnce();
+            } catch (IOException | StatusRuntimeException e) {
+                return false;
+            }
+            return !status.getCoordinator().isEmpty() && isSo.getAsBoolean();
+        });
+        asked = status.getNodesList().stream()
+                .filter(node -> node.getState() == NodeState.NODE_STATE_UP)
+                .map(node -> node.getName())
+                .filter(node -> cluster.voters().contains(node) && !node.equals(status.getCoordinator()))
+                .findFirst()
+                .orElse(asked);
+    }
+
+    private void time(String what, Work work) throws IOException, InterruptedException {
+        long begun = System.nanoTime();
+        work.run();
+        cluster.requireAlive();
+        figures.add(what, Waits.millisSince(begun) / 1000, "s");
+    }
+
+    /** Also counts the guests that were interrupted meanwhile, by the hypervisors' own files. */
+    private void phase(String what, Work work) throws IOException, InterruptedException {
+        Map<Path, JsonNode> before = guests();
+        time(what, work);
+        figures.add(
+                what + ": VMs paused or restarted",
+                (double) guests().entrySet().stream()
+                        .filter(guest -> wasInterrupted(before.get(guest.getKey()), guest.getValue()))
+                        .count(),
+                "");
+    }
+
+    /** A guest's file changes only with its state. A new one has earlier ticks only after a pause or a migration. */
+    private static boolean wasInterrupted(@Nullable JsonNode before, JsonNode now) {
+        if (now.required("state").asText().equals("DEPARTED")) {
+            return false;
+        }
+        return before != null
+                ? !before.equals(now)
+                : now.required("counterThen").asLong() > 0
+                        && now.required("token").asText().isEmpty();
+    }
+
+    private Map<Path, JsonNode> guests() throws IOException {
+        Map<Path, JsonNode> guests = new HashMap<>();
+        for (String node : cluster.nodes()) {
+            for (File file : Objects.requireNonNullElse(
+                    cluster.guests().resolve(node).toFile().listFiles((folder, name) -> name.endsWith(".json")),
+                    new File[0])) {
+                try {
+                    guests.put(file.toPath(), JSON.readTree(file));
+                } catch (FileNotFoundException e) {
+                    // It has just migrated away.
+                }
+            }
+        }
+        return guests;
+    }
+}

@@ -1,0 +1,35 @@
+package io.drover.sim.bench;
+
+import io.drover.disk.GuardMemory;
+import io.drover.platform.supervision.ProcessMark;
+import io.drover.runtime.AgentProcess;
+import io.drover.runtime.guard.GuardProcess;
+import io.drover.sim.lab.Waits;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+
+/** Runs many agents and their guards as threads of one process, because one machine cannot warm up a JVM for each. */
+public final class SharedAgents {
+    private SharedAgents() {}
+
+    /** Takes the agents' configuration files, and runs until it is killed. */
+    public static void main(String[] files) throws IOException {
+        for (String file : files) {
+            Path config = Path.of(file);
+            Path folder = Files.createDirectories(
+                    GuardProcess.folder(AgentProcess.describe(config).dataDirectory()));
+            // The agent adopts this process as its guard, and so starts no other.
+            new ProcessMark(folder.resolve("server.pid")).write(ProcessHandle.current());
+            Path written = GuardMemory.prepare(folder).agentProcess();
+            new Thread(() -> System.exit(AgentProcess.agent(config)), "agent").start();
+            Waits.until(
+                    "the deadlines of " + config,
+                    Duration.ofMillis(20),
+                    Duration.ofMinutes(2),
+                    () -> Files.exists(written));
+            new Thread(() -> System.exit(AgentProcess.guard(config)), "guard").start();
+        }
+    }
+}
