@@ -1,5 +1,6 @@
 package io.drover.sim.bench;
 
+import java.util.ArrayList;
 import io.drover.disk.GuardMemory;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.platform.supervision.JavaCommand;
@@ -26,7 +27,7 @@ import java.util.stream.IntStream;
 /**
  * A large cluster on loopback, with TLS, default settings and simulated hypervisors. The first five nodes are started by
  * the launcher. They vote and run ZooKeeper, and coordinate because they enter the election first. The rest are
- * {@link SharedAgents}. Not thread-safe.
+ * {@link SharedAgents}. Linux only; not thread-safe.
  */
 final class ScaleCluster implements AutoCloseable {
     static final int VOTERS = VoterChoice.MOST;
@@ -154,7 +155,7 @@ final class ScaleCluster implements AutoCloseable {
         if (!files.isEmpty()) {
             start(
                     "shared",
-                    new ProcessBuilder(JavaCommand.of(
+                    new ProcessBuilder(new ArrayList<>(JavaCommand.of(
                             List.of(
                                     "-Xms2g",
                                     "-Xmx6g",
@@ -162,12 +163,14 @@ final class ScaleCluster implements AutoCloseable {
                                     "-XX:MetaspaceSize=256m",
                                     "-XX:ReservedCodeCacheSize=128m"),
                             SharedAgents.class.getName(),
-                            files)));
+                            files))));
         }
     }
 
     private void start(String name, ProcessBuilder builder) throws IOException {
-        processes.put(
+        // Linux shares the processors equally among sessions, so the many threads of one JVM cannot starve a voter.
+builder.command().add(0, "setsid");
+processes.put(
                 name,
                 builder.redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(

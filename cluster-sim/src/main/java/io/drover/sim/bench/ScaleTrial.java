@@ -40,8 +40,7 @@ final class ScaleTrial {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration LIMIT = Duration.ofMinutes(8);
 
-    /** A status of thousands of VMs is costly enough to slow what it observes. */
-    private static final Duration POLL = Duration.ofSeconds(3);
+    private static final Duration POLL = Duration.ofSeconds(2);
 
     private static final int QUERIES_AT_ONCE = 100;
 
@@ -75,7 +74,7 @@ final class ScaleTrial {
         PastYear year = new PastYear(cluster.nodes(), vms);
         year.writeWatches(cluster.voters().stream().map(cluster::data).toList());
         cluster.nodes().forEach(node -> year.writeEvents(node, cluster.data(node)));
-        time("form the cluster", this::start);
+        time("form the cluster", () -> { start(); awaitUp(cluster.nodes()); });
         phase("add and start all VMs", this::addVms);
         cluster.cutAllPower();
         phase("cold start", () -> {
@@ -97,7 +96,7 @@ final class ScaleTrial {
         cluster.startVoters();
         awaitUp(cluster.voters());
         cluster.startOthers();
-        awaitUp(cluster.nodes());
+        
     }
 
     private void awaitUp(List<String> nodes) {
@@ -237,7 +236,7 @@ final class ScaleTrial {
         }
     }
 
-    private void awaitEmpty(String node) {
+    private void awaitEmpty(String node) { awaitGuests(cluster.nodes().stream().filter(other -> !other.equals(node)).toList());
         await(
                 "all VMs have left " + node,
                 () -> areRunning()
@@ -245,7 +244,12 @@ final class ScaleTrial {
                                 .noneMatch(vm -> vm.getNode().equals(node)));
     }
 
-    private void awaitRunning() {
+    /** Asks the hypervisors first, because a status of thousands of VMs is costly enough to slow what it observes. */
+private void awaitGuests(List<String> nodes) {
+Waits.until("the hosts have all guests", POLL, LIMIT, () -> { cluster.requireAlive(); return nodes.stream().mapToInt(node -> guestFiles(node).length).sum() >= vms.size(); });
+}
+
+private void awaitRunning() { awaitGuests(cluster.nodes());
         await("all VMs run", this::areRunning);
     }
 
@@ -308,9 +312,7 @@ final class ScaleTrial {
     private Map<Path, JsonNode> guests() throws IOException {
         Map<Path, JsonNode> guests = new HashMap<>();
         for (String node : cluster.nodes()) {
-            for (File file : Objects.requireNonNullElse(
-                    cluster.guests().resolve(node).toFile().listFiles((folder, name) -> name.endsWith(".json")),
-                    new File[0])) {
+            for (File file : guestFiles(node)) {
                 try {
                     guests.put(file.toPath(), JSON.readTree(file));
                 } catch (FileNotFoundException e) {
@@ -320,4 +322,7 @@ final class ScaleTrial {
         }
         return guests;
     }
+
+
+private File[] guestFiles(String node) { return Objects.requireNonNullElse(cluster.guests().resolve(node).toFile().listFiles((folder, name) -> name.endsWith(".json")), new File[0]); }
 }
