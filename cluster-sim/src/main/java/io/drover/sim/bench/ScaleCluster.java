@@ -1,6 +1,5 @@
 package io.drover.sim.bench;
 
-import java.util.ArrayList;
 import io.drover.disk.GuardMemory;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.platform.supervision.JavaCommand;
@@ -15,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -25,7 +25,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * A large cluster on loopback, with TLS, default settings and simulated hypervisors. The first five nodes are started by
+ * A large cluster on loopback, with TLS, default cluster settings and simulated hypervisors. The first five nodes are started by
  * the launcher. They vote and run ZooKeeper, and coordinate because they enter the election first. The rest are
  * {@link SharedAgents}. Linux only; not thread-safe.
  */
@@ -81,9 +81,11 @@ final class ScaleCluster implements AutoCloseable {
 
     private String zookeeper(String node) {
         if (!voters().contains(node)) {
+            // A fifth of the timeout is allowed for a TLS handshake, and all of these agents wait for the same
+            // processors.
             return voters().stream()
                     .map(server -> address(server, 2))
-                    .collect(Collectors.joining(",", "connect: '", "'"));
+                    .collect(Collectors.joining(",", "sessionTimeout: 20s, connect: '", "'"));
         }
         return voters().stream()
                 .map(server -> "%s: {host: 127.0.0.1, clientPort: %s, quorumPort: %s, electionPort: %s}"
@@ -169,8 +171,8 @@ final class ScaleCluster implements AutoCloseable {
 
     private void start(String name, ProcessBuilder builder) throws IOException {
         // Linux shares the processors equally among sessions, so the many threads of one JVM cannot starve a voter.
-builder.command().add(0, "setsid");
-processes.put(
+        builder.command().add(0, "setsid");
+        processes.put(
                 name,
                 builder.redirectErrorStream(true)
                         .redirectOutput(ProcessBuilder.Redirect.appendTo(

@@ -74,7 +74,10 @@ final class ScaleTrial {
         PastYear year = new PastYear(cluster.nodes(), vms);
         year.writeWatches(cluster.voters().stream().map(cluster::data).toList());
         cluster.nodes().forEach(node -> year.writeEvents(node, cluster.data(node)));
-        time("form the cluster", () -> { start(); awaitUp(cluster.nodes()); });
+        time("form the cluster", () -> {
+            start();
+            awaitUp(cluster.nodes());
+        });
         phase("add and start all VMs", this::addVms);
         cluster.cutAllPower();
         phase("cold start", () -> {
@@ -96,7 +99,6 @@ final class ScaleTrial {
         cluster.startVoters();
         awaitUp(cluster.voters());
         cluster.startOthers();
-        
     }
 
     private void awaitUp(List<String> nodes) {
@@ -236,7 +238,9 @@ final class ScaleTrial {
         }
     }
 
-    private void awaitEmpty(String node) { awaitGuests(cluster.nodes().stream().filter(other -> !other.equals(node)).toList());
+    private void awaitEmpty(String node) {
+        awaitGuests(
+                cluster.nodes().stream().filter(other -> !other.equals(node)).toList());
         await(
                 "all VMs have left " + node,
                 () -> areRunning()
@@ -245,11 +249,15 @@ final class ScaleTrial {
     }
 
     /** Asks the hypervisors first, because a status of thousands of VMs is costly enough to slow what it observes. */
-private void awaitGuests(List<String> nodes) {
-Waits.until("the hosts have all guests", POLL, LIMIT, () -> { cluster.requireAlive(); return nodes.stream().mapToInt(node -> guestFiles(node).length).sum() >= vms.size(); });
-}
+    private void awaitGuests(List<String> nodes) {
+        Waits.until("the hosts have all guests", POLL, LIMIT, () -> {
+            cluster.requireAlive();
+            return nodes.stream().mapToInt(node -> guestFiles(node).length).sum() >= vms.size();
+        });
+    }
 
-private void awaitRunning() { awaitGuests(cluster.nodes());
+    private void awaitRunning() {
+        awaitGuests(cluster.nodes());
         await("all VMs run", this::areRunning);
     }
 
@@ -323,6 +331,9 @@ private void awaitRunning() { awaitGuests(cluster.nodes());
         return guests;
     }
 
-
-private File[] guestFiles(String node) { return Objects.requireNonNullElse(cluster.guests().resolve(node).toFile().listFiles((folder, name) -> name.endsWith(".json")), new File[0]); }
+    private File[] guestFiles(String node) {
+        return Objects.requireNonNullElse(
+                cluster.guests().resolve(node).toFile().listFiles((folder, name) -> name.endsWith(".json")),
+                new File[0]);
+    }
 }

@@ -1,11 +1,13 @@
 package io.drover.sim.bench;
 
-import io.drover.disk.GuardMemory;
+import io.drover.cli.command.Services;
 import io.drover.platform.supervision.ProcessMark;
 import io.drover.runtime.AgentProcess;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
+import java.net.Socket;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -18,18 +20,26 @@ public final class SharedAgents {
     public static void main(String[] files) throws IOException {
         for (String file : files) {
             Path config = Path.of(file);
-            Path folder = Files.createDirectories(
-                    GuardProcess.folder(AgentProcess.describe(config).dataDirectory()));
+            Services.LocalAgent agent = AgentProcess.describe(config);
+            Path folder = Files.createDirectories(GuardProcess.folder(agent.dataDirectory()));
             // The agent adopts this process as its guard, and so starts no other.
             new ProcessMark(folder.resolve("server.pid")).write(ProcessHandle.current());
-            Path written = GuardMemory.prepare(folder).agentProcess();
+
             new Thread(() -> System.exit(AgentProcess.agent(config)), "agent").start();
             Waits.until(
-                    "the deadlines of " + config,
-                    Duration.ofMillis(20),
+                    "the agent of " + config + " listens",
+                    Duration.ofMillis(50),
                     Duration.ofMinutes(2),
-                    () -> Files.exists(written));
+                    () -> listens(URI.create("//" + agent.address())));
             new Thread(() -> System.exit(AgentProcess.guard(config)), "guard").start();
+        }
+    }
+
+    private static boolean listens(URI address) {
+        try (Socket socket = new Socket(address.getHost(), address.getPort())) {
+            return socket.isConnected();
+        } catch (IOException e) {
+            return false;
         }
     }
 }

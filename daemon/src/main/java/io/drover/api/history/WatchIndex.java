@@ -46,7 +46,13 @@ final class WatchIndex {
      * @param members by {@link VmHistory#number}; empty if the watch lists none
      * @param weight the memory of the whole watch, in entries
      */
-    record Head(Instant since, Instant until, Instant confirmedUntil, boolean tracksRemovals, Optional<BitSet> members, int weight) {}
+    record Head(
+            Instant since,
+            Instant until,
+            Instant confirmedUntil,
+            boolean tracksRemovals,
+            Optional<BitSet> members,
+            int weight) {}
 
     WatchIndex() {
         this(ENTRIES_MAX);
@@ -81,7 +87,7 @@ final class WatchIndex {
                 + watch.getRemovedCount()
                 + watch.getMembers().getVmsCount() / 100;
         Instant confirmedUntil = watch.hasConfirmedUntil() ? Times.fromProto(watch.getConfirmedUntil()) : until;
-Head head = new Head(since, until, confirmedUntil, watch.getTracksRemovals(), members(watch), weight);
+        Head head = new Head(since, until, confirmedUntil, watch.getTracksRemovals(), members(watch), weight);
         watches.put(since, head);
         addEntries(head, watch);
         entries += weight;

@@ -107,12 +107,16 @@ public final class Watcher {
     }
 
     private void followMembers(ClusterView view) {
-        Timestamp now = Times.toProto(last);for (VmId vm : view.vms().keySet()) {
+        Timestamp now = Times.toProto(last);
+        for (VmId vm : view.vms().keySet()) {
             if (!vms.containsKey(vm)) {
                 vms.put(vm, new LapseTracker(vm, last, true, ended::add));
                 watch.putAdded(vm.value(), now);
             }
-        } if (vms.size() == view.vms().size()) { return; }
+        }
+        if (vms.size() == view.vms().size()) {
+            return;
+        }
         vms.forEach((vm, tracker) -> {
             if (!view.vms().containsKey(vm)) {
                 tracker.current(last)
@@ -122,7 +126,6 @@ public final class Watcher {
             }
         });
         vms.keySet().retainAll(view.vms().keySet());
-        
     }
 
     private void requestLogs(ClusterView view, boolean isFirst) {

@@ -42,7 +42,8 @@ public final class SettingDefinition {
     private final boolean isList;
     private final boolean isDerived;
     private final Optional<Object> least;
-    private final Optional<Object> most; private final Optional<Object> byDefault;
+    private final Optional<Object> most;
+    private final Optional<Object> byDefault;
 
     SettingDefinition(String name, Method accessor, boolean isDerived) {
         this.isDerived = isDerived;
@@ -54,7 +55,10 @@ public final class SettingDefinition {
                 : accessor.getReturnType();
         boolean hasRange = type == int.class || type == long.class || type == Duration.class;
         this.least = hasRange ? Optional.of(read(entry.least())) : Optional.empty();
-        this.most = entry.most().isEmpty() ? Optional.empty() : Optional.of(read(entry.most())); this.byDefault = isList || FORMS.containsKey(type) || !entry.byDefault().isEmpty() ? Optional.of(read(entry.byDefault())) : Optional.empty();
+        this.most = entry.most().isEmpty() ? Optional.empty() : Optional.of(read(entry.most()));
+        this.byDefault = isList || FORMS.containsKey(type) || !entry.byDefault().isEmpty()
+                ? Optional.of(read(entry.byDefault()))
+                : Optional.empty();
     }
 
     /** Returns the name that operators type, with its group's name before it. */

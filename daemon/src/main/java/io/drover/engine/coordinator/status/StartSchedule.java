@@ -36,9 +36,9 @@ final class StartSchedule {
     private final Map<NodeId, Queue<Duration>> slotsFreeAt = new HashMap<>();
 
     /** No later turn begins earlier, so the search for the next ends at a job that begins then too. */
-private Duration lastBegin = Duration.ZERO;
+    private Duration lastBegin = Duration.ZERO;
 
-private StartSchedule(List<StartJob> jobs, int slotsPerNode) {
+    private StartSchedule(List<StartJob> jobs, int slotsPerNode) {
         this.slotsPerNode = slotsPerNode;
         this.pending = jobs.stream().map(job -> job.vm().id()).collect(Collectors.toCollection(HashSet::new));
     }
@@ -67,7 +67,10 @@ private StartSchedule(List<StartJob> jobs, int slotsPerNode) {
                 Duration begin = TimeOrder.longer(ready, slots(job.target()).element());
                 if (first == null || begin.compareTo(first.begin()) < 0) {
                     first = new StartTurn(job, ready, begin);
-                } if (begin.equals(lastBegin)) { break; }
+                }
+                if (begin.equals(lastBegin)) {
+                    break;
+                }
             }
         }
         return Optional.ofNullable(first);
@@ -82,7 +85,8 @@ private StartSchedule(List<StartJob> jobs, int slotsPerNode) {
     }
 
     private void take(StartTurn turn) {
-        StartJob job = turn.job(); lastBegin = turn.begin();
+        StartJob job = turn.job();
+        lastBegin = turn.begin();
         Duration running = turn.begin().plus(job.start());
         slots(job.target()).remove();
         slots(job.target()).add(running);
