@@ -33,6 +33,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
@@ -42,6 +43,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Measures how long guests are down when their host dies. */
@@ -127,8 +129,19 @@ final class FailoverBench extends Bench {
             names = "--samba",
             paramLabel = "MODE",
             description =
-                    "With hyperv-emulated: keep the VMs on a real Samba server, and compare large VMs with VMs of 64MiB and with agents that may not close handles. MODE is leases or no-leases: how hosts hold their VMs' files. Needs root.")
+                    "With hyperv-emulated: keep the VMs on a real Samba server. MODE is leases or no-leases: how hosts hold their VMs' files. Needs root.")
     private @Nullable String samba;
+
+    @Option(
+            names = "--compare",
+            split = ",",
+            paramLabel = "VARIANT",
+            description =
+                    "With --samba: further failovers. small: VMs of 64MiB; denied: agents that may not close handles; or none. Default: small,denied.")
+    private @Nullable Set<SambaFailover.Variant> variants;
+
+    @Mixin
+    private BaselineOption baseline = new BaselineOption();
 
     @Option(
             names = "--memory",
@@ -192,6 +205,8 @@ final class FailoverBench extends Bench {
         require(runs > 0, "--runs", runs, "> 0");
         require(vms > 0 && vms <= 1_000, "--vms", vms, "1 to 1000");
         require(crash == Crash.SYSTEM || fencing != Fencing.NONE, "--crash", "power", "system without --fencing");
+        require(samba != null || variants == null, "--compare", "given", "only with --samba");
+        require(samba != null || baseline.program().isEmpty(), "--baseline", "given", "only with --samba");
         if (guests == Guests.HYPERV) {
             measureHyperv(folder, runs, figures);
             return;
@@ -275,7 +290,12 @@ final class FailoverBench extends Bench {
         require(Set.of("leases", "no-leases").contains(samba), "--samba", samba, "leases or no-leases");
         SambaServer.hindrance()
                 .ifPresent(why -> require(false, "--samba", "given", "a machine that can run Samba: " + why));
-        new SambaFailover(setup, samba.equals("leases"), out(), figures).measure(folder, runs);
+        new SambaFailover(setup, samba.equals("leases"), out(), figures)
+                .measure(
+                        folder,
+                        runs,
+                        Objects.requireNonNullElse(variants, EnumSet.allOf(SambaFailover.Variant.class)),
+                        baseline.program());
     }
 
     private HypervBenchCluster.Setup hypervSetup() {

@@ -1,17 +1,20 @@
 package io.drover.sim.bench;
 
 import io.drover.model.event.Grounds;
+import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.text.DurationText;
 import io.drover.proto.v1.Disk;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.FailbackMode;
 import io.drover.proto.v1.ListEventsRequest;
+import io.drover.proto.v1.SetConfigRequest;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.VmTemplate;
+import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +37,7 @@ final class HypervBenchCluster implements AutoCloseable {
     static final List<VmPriority> PRIORITIES =
             List.of(VmPriority.VM_PRIORITY_HIGH, VmPriority.VM_PRIORITY_MEDIUM, VmPriority.VM_PRIORITY_LOW);
     static final Duration LOOK = Duration.ofMillis(200);
-    private static final int CALLERS = 8;
+    private static final int CALLERS = 16;
     private static final int EVENTS_MAX = 10_000;
 
     private final Setup setup;
@@ -51,9 +54,6 @@ final class HypervBenchCluster implements AutoCloseable {
      * @param samba empty if the share is a local folder
      */
     record Setup(Path program, int vms, long memory, Duration delay, Duration blip, Optional<Samba> samba) {
-        Setup on(Samba server, long vmMemory) {
-            return new Setup(program, vms, vmMemory, delay, blip, Optional.of(server));
-        }
 
         /** Returns after how long the work for all VMs is taken to hang. */
         Duration limit() {
@@ -113,7 +113,8 @@ final class HypervBenchCluster implements AutoCloseable {
     }
 
     private void load() {
-        control.ask("POST", "delay?ms=" + setup.delay().toMillis());
+        // Loading is not measured, so it gets more start slots and no delay.
+        setStartSlots(CALLERS);
         // Each request is answered when its VM runs.
         ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
         try {
@@ -136,6 +137,16 @@ final class HypervBenchCluster implements AutoCloseable {
                                         !vm.getSpec().getTraits().getHost().isEmpty())
                                 .count()
                         == setup.vms());
+        setStartSlots(FailoverPolicy.DEFAULTS.startsPerNode());
+        control.ask("POST", "delay?ms=" + setup.delay().toMillis());
+    }
+
+    private void setStartSlots(int count) {
+        var unused = client.calls()
+                .setConfig(SetConfigRequest.newBuilder()
+                        .setContext(LabCluster.context())
+                        .putValues("failover.startsPerNode", Integer.toString(count))
+                        .build());
     }
 
     private void add(int number) {
