@@ -52,7 +52,10 @@ public interface HostManagement {
      */
     DefinitionImport.Result copyDefinition(DefinitionImport request);
 
-    /** Returns the definition on record or, if that is gone or replaced, the one to start the VM from. Only reads. */
+    /** Does the file work that precedes the import of the copy on record, so that the start finds it done. */
+void prepareImport(VmSpec vm);
+
+/** Returns the definition on record or, if that is gone or replaced, the one to start the VM from. Only reads. */
     DefinitionImport.Result locate(VmSpec vm);
 
     /**

@@ -144,7 +144,7 @@ final class HypervBenchCluster implements AutoCloseable {
     private void setStartSlots(int count) {
         var unused = client.calls()
                 .setConfig(SetConfigRequest.newBuilder()
-                        .setContext(LabCluster.context())
+                        .setContext(Client.context())
                         .putValues("failover.startsPerNode", Integer.toString(count))
                         .build());
     }

@@ -250,7 +250,9 @@ final class AgentGuests implements Guests, GuestMoves {
                     .thenCompose(done -> result);
         }
 
-        @Override
+        @Override public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) { return call(permit, (at, done) -> failovers.prepareImport(vm, done)); }
+
+@Override
         public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             CompletableFuture<DefinitionImport.Result> result = new CompletableFuture<>();
             return call(done -> failovers.locate(vm, result::complete, done)).thenCompose(done -> result);

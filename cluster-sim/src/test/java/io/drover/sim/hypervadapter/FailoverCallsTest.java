@@ -14,20 +14,25 @@ import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanSession;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.Mounts;
+import io.drover.model.VmId;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.GuestControl;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.EmulatedHostsSettings;
 import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.Vm;
+import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
@@ -79,14 +84,17 @@ class FailoverCallsTest {
 
     /** Lets the VM's host die, and returns the VM with the copy that the other host makes. */
     private VmSpec copied() {
+        return copied(TwoHosts.spec().knownAs(GUID, DEFINITION));
+    }
+
+    private VmSpec copied(VmSpec vm) {
         site.hosts.powerOff("HV1");
-        VmSpec vm = TwoHosts.spec().knownAs(GUID, DEFINITION);
         FailoverParts parts = FailoverParts.of(new Mounts(site.hosts.mounts("HV2")), Optional.empty());
         try (HypervHypervisor copier = HypervHypervisor.of(Emulated.config(site.hosts, "HV2", folder), parts)) {
             DefinitionImport.Result copy =
                     copier.management().orElseThrow().copyDefinition(new DefinitionImport(vm, 2, false));
             assertThat(copy.whyInPlace()).isEmpty();
-            return vm.knownAs(GUID, copy.definition());
+            return vm.withDefinition(copy.definition());
         }
     }
 
@@ -130,6 +138,71 @@ class FailoverCallsTest {
                         "SELECT * FROM Msvm_VirtualSystemManagementService",
                         "SELECT * FROM Msvm_VirtualSystemManagementServiceSettingData");
         assertThat(state(host)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void vmsOfABatchTakeAtMostThirtyCallsWithThePollsOfTheirJobs(@TempDir Path other) throws IOException {
+        end();
+        // The number of polls depends on the jobs' real lengths.
+        site = new TwoHosts(other, EmulatedHostsSettings.usual(other).of(2, 0));
+        session = new WatchedSession(WsmanSession.of(Emulated.settings(site.hosts, "HV2")));
+        host = adapter(session);
+        List<VmSpec> batch =
+                Stream.of(1, 2, 3, 4, 5).map(this::runningOnFirstHost).toList();
+        List<VmSpec> copies = batch.stream().map(this::copied).toList();
+        host.start(copies.get(0));
+        assertThat(session.asked()).contains("Msvm_ConcreteJob");
+
+        copies.stream()
+                .skip(1)
+                .map(vm -> CompletableFuture.runAsync(() -> host.start(vm), task -> new Thread(task).start()))
+                .toList()
+                .forEach(CompletableFuture::join);
+
+        List<String> calls = session.asked();
+        assertThat(calls).hasSizeLessThanOrEqualTo(4 * 30);
+        assertThat(calls)
+                .filteredOn(call -> call.endsWith("Msvm_VirtualEthernetSwitch"))
+                .hasSizeLessThan(4);
+        assertThat(calls)
+                .as("the checks of free memory, which no VMs may share")
+                .filteredOn(call -> call.endsWith("Msvm_NumaNode"))
+                .hasSize(4);
+    }
+
+    private VmSpec runningOnFirstHost(int number) {
+        VmTemplate vm = EmulatedHosts.spec(number);
+        var unused = site.hosts.host("HV1").create(vm);
+        VmSpec spec = Emulated.spec(new VmId(vm.name()), vm.memoryMib() << 20, vm.id());
+        site.one.start(spec);
+        return spec.knownAs(vm.id(), vm.folder() + "\\Virtual Machines\\" + vm.id() + ".vmcx");
+    }
+
+    @Test
+    void preparationMovesTheFilesWithoutACallToTheHost() {
+        VmSpec vm = copied();
+
+        host.management().orElseThrow().prepareImport(vm);
+
+        assertThat(asked()).isEmpty();
+        assertThat(site.has("HV2", DEFINITION)).isFalse();
+        assertThat(site.has("HV2", vm.definition().replace(".vmcx", ".vmrs"))).isTrue();
+        host.start(vm);
+        assertThat(state(host)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void startThatFindsADiskLockedDoesNotLookForDvdImages() {
+        VmSpec vm = copied();
+        site.hosts.host("HV2").nextFailures().fail(NextFailures.Work.START, "", 0x80070020L);
+
+        assertThatExceptionOfType(HypervisorException.class)
+                .isThrownBy(() -> host.start(vm))
+                .satisfies(e -> assertThat(e.kind()).isEqualTo(HypervisorException.Kind.STORAGE_LOCKED));
+
+        assertThat(asked().stream().dropWhile(call -> !call.equals("RequestStateChange")))
+                .isNotEmpty()
+                .noneMatch(call -> call.contains("Msvm_StorageAllocationSettingData"));
     }
 
     @Test

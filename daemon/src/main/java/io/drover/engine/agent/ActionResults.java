@@ -33,6 +33,7 @@ final class ActionResults {
     private final Actions actions;
     private final StartObstacles obstacles;
     private final DefinitionImports imports;
+    private final StartQueue starts;
     private final SavedStates savedStates;
 
     ActionResults(
@@ -42,7 +43,8 @@ final class ActionResults {
             GuestPolls polls,
             Actions actions,
             StartObstacles obstacles,
-            DefinitionImports imports) {
+            DefinitionImports imports,
+            StartQueue starts) {
         this.core = core;
         this.recoveries = recoveries;
         this.reads = reads;
@@ -50,11 +52,12 @@ final class ActionResults {
         this.actions = actions;
         this.obstacles = obstacles;
         this.imports = imports;
+        this.starts = starts;
         this.savedStates = new SavedStates(core);
     }
 
     void done(TrackedVm vm, long id) {
-        PendingCall pending = ended(vm, id);
+        PendingCall pending = ended(vm, id, true);
         if (pending == null) {
             return;
         }
@@ -115,12 +118,24 @@ final class ActionResults {
         }
     }
 
-    /** Returns the call that a response belongs to, or null if abandoned. Either way, the guest has changed. */
+    /** Returns the call that a response belongs to, or null if it was abandoned or its outcome does not matter. */
     private @Nullable PendingCall ended(TrackedVm vm, long id) {
+        return ended(vm, id, false);
+    }
+
+    private @Nullable PendingCall ended(TrackedVm vm, long id, boolean isDone) {
         PendingCall pending = vm.pending.endCall(id);
-        core.touch(vm);
         core.changed(vm);
-        polls.poll();
+        if (pending != null && pending.call().kind() == GuestCall.Kind.PREPARE_IMPORT) {
+            // It does not involve the guest, and the start that follows reports whatever is still wrong.
+            return null;
+        }
+        core.touch(vm);
+        // A start has read its guest's state itself, so those of a batch share the next regular poll.
+        boolean hasStarted = isDone && pending != null && pending.call().kind() == GuestCall.Kind.START;
+        if (!hasStarted || !starts.isImporting()) {
+            polls.poll();
+        }
         if (pending == null) {
             return null;
         }

@@ -41,7 +41,8 @@ final class Actions {
             case HAND_OVER -> vm.handOver.begins(core.now);
             case COPY_DEFINITION ->
                 vm.ownership().requestedImport = call.definitionImport().orElseThrow();
-            default -> {}
+            case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
+default -> {}
         }
         long id = core.nextId();
         if (!call.isBackground()) {

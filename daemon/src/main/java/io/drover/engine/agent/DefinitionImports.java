@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import java.util.Optional;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.FeatureLevel;
@@ -46,7 +47,13 @@ final class DefinitionImports {
                 new DefinitionImport(record.spec(), record.generation(), awaitsHandOver, mayRename));
     }
 
-    /** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
+    /** Returns the file work that a VM whose start is due can do before it has a slot. */
+Optional<Duty> whileQueued(TrackedVm vm, VmRecord record) {
+ boolean importsCopy = vm.guest() == null && DefinitionPath.of(record.spec().definition()).filter(DefinitionPath::isCopy).isPresent();
+ return importsCopy && !vm.ownership().isPreparationTried ? Optional.of(GuestCall.of(GuestCall.Kind.PREPARE_IMPORT)) : Optional.empty();
+}
+
+/** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
     boolean isNeededAfterFailover(TrackedVm vm, VmRecord record) {
         return vm.guest() == null && isCopied(record.spec().definition()) && record.isFailedOver();
     }

@@ -97,9 +97,9 @@ public final class NodeCore {
         closing = new HandleClosing(core, actions);
         StartObstacles obstacles = new StartObstacles(core, closing);
         imports = new DefinitionImports(core, actions);
-        results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports);
-        selfFencing = new SelfFencing(core, clustered, actions);
         starts = new StartQueue(core);
+        results = new ActionResults(core, recoveries, reads, polls, actions, obstacles, imports, starts);
+        selfFencing = new SelfFencing(core, clustered, actions);
         surveys = new Surveys(core);
         ailing = new UnhealthyGuests(core, clustered);
         DutyDispatch dispatch = new DutyDispatch(core, clustered, reads, actions, recoveries);

@@ -24,6 +24,9 @@ final class OwnershipState {
     @Nullable
     DefinitionCopy copy;
 
+/** The copy has had its one {@link GuestCall.Kind#PREPARE_IMPORT}. */
+boolean isPreparationTried;
+
     final ClosingAttempts closing = new ClosingAttempts();
 
     final StartRetry startRetry = new StartRetry();

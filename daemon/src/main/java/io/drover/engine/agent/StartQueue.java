@@ -65,9 +65,8 @@ final class StartQueue {
         return next.containsKey(vm);
     }
 
-    boolean hasNext() {
-        return !next.isEmpty();
-    }
+    /** Returns whether a VM in a slot is being imported. Work that can wait then leaves the host and the share to it. */
+boolean isImporting() { return starting.keySet().stream().anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy != null); }
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {

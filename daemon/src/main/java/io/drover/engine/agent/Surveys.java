@@ -93,14 +93,17 @@ final class Surveys {
         });
     }
 
-    /** Returns a guest's definition if it is current. If it is not, the next survey comes sooner. */
-    Optional<HostedVm> of(TrackedVm vm) {
+    /** Returns a guest's definition if it is current. 
+ *
+ * @param mayHurry whether the next survey comes sooner if it is not. One after a batch of starts serves them all
+ */
+Optional<HostedVm> of(TrackedVm vm, boolean mayHurry) {
         if (vm.pollFreshness.trustsSurvey(answered)) {
             return Optional.ofNullable(vm.definition)
                     .filter(found -> vm.guest() != null
                             && found.definition().equalsIgnoreCase(vm.guest().definition()));
         }
-        if (asked == 0 && answered != 0) {
+        if (mayHurry && asked == 0 && answered != 0) {
             dueAt = TimeOrder.earlier(dueAt, TimeOrder.later(core.now, lastAt.plus(SOON)));
         }
         return Optional.empty();

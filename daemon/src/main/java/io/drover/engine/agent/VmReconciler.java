@@ -116,7 +116,7 @@ final class VmReconciler {
         vm.cancelledShutdown.follow(seen.record(), core.isPlacedHere(seen), core.settings, core.now);
         if (vm.is(GuestState.RUNNING)) {
             vm.runs(seen.record().spec(), core.now);
-            if (!starts.hasNext()) {
+            if (!starts.isImporting()) {
                 // The VMs that are still down need the share first.
                 imports.tidy(vm);
             }
@@ -160,7 +160,7 @@ final class VmReconciler {
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
                 .filter(due -> !isStart(due) || closing.mayOpen(vm, seen.record()))
                 .map(due -> isStart(due) ? imports.before(due, vm, seen.record()) : due)
-                .filter(due -> !isStart(due) || !starts.isNext(vm))
+                .flatMap(due -> isStart(due) && starts.isNext(vm) ? imports.whileQueued(vm, seen.record()) : Optional.of(due))
                 .ifPresent(due -> {
                     if (isStart(due)) {
                         vm.warmUp.starts();
@@ -293,7 +293,7 @@ final class VmReconciler {
                 ? Descriptions.duty(
                         record,
                         guest,
-                        surveys.of(vm),
+                        surveys.of(vm, !starts.isImporting()),
                         core.settings,
                         surveys.abilities().withLocalFolder(core.localFolder))
                 : Optional.empty();

@@ -1,5 +1,6 @@
 package io.drover.hyperv.calls;
 
+import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimClass;
 import io.drover.hyperv.wsman.CimException;
@@ -42,7 +43,10 @@ public final class HostCalls {
     /** How long a host may fail to report on a job before the wait is abandoned. */
     public static final Duration SILENCE = Duration.ofSeconds(30);
 
-    public static final long DONE = 0;
+    /** How the VirtualSystemType of every kind of checkpoint begins. */
+public static final String CHECKPOINT = "Microsoft:Hyper-V:Snapshot:";
+
+public static final long DONE = 0;
     public static final long JOB_STARTED = 4096;
 
     /** Keys that identify an instance within its class. */
@@ -182,7 +186,16 @@ public final class HostCalls {
         return list("the settings of a VM", settingsQuery(type, guid));
     }
 
-    /** Returns the query of {@link #settings}. */
+    /** Returns the settings of each checkpoint of a real or planned VM. */
+public List<CimInstance> checkpoints(String guid) {
+ return list("the checkpoints of a VM", ownedBy("Msvm_VirtualSystemSettingData", guid)).stream()
+  .filter(each -> each.text("VirtualSystemType").orElse("").startsWith(CHECKPOINT)).toList();
+}
+
+/** Returns the query for the objects of a class that name a VM as their owner. */
+public static CimQuery ownedBy(String type, String guid) { return CimQuery.where(type(type), "VirtualSystemIdentifier", guid); }
+
+/** Returns the query of {@link #settings}. */
     public static CimQuery settingsQuery(String type, String guid) {
         return CimQuery.of(
                 CimNamespace.VIRTUALIZATION,
@@ -245,16 +258,18 @@ public final class HostCalls {
         return end(what, call(what, invocation), within);
     }
 
-    /** Like {@link #run}, for a method that has already returned. */
-    public JobEnd end(String what, CimResult result, Duration within) {
-        if (result.returnValue() == DONE) {
-            return new JobEnd(true, List::of);
-        }
-        if (result.returnValue() != JOB_STARTED) {
-            throw ErrorCodes.exception(what, result);
-        }
-        return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within);
-    }
+    /** Like {@link #run}, for a kind of job that comes many times in a row. */
+public void run(String what, CimInvocation invocation, Duration within, JobPace pace) { var unused = end(what, call(what, invocation), within, pace); }
+
+/** Changes the settings of a VM's devices, and fails as {@link #run} does. */
+public void modifyResources(String what, List<InstanceText> changes, Duration within) {
+ run(what, CimInvocation.of(management(), "ModifyResourceSettings").instances("ResourceSettings", changes).build(), within);
+}
+
+/** Like {@link #run}, for a method that has already returned. */
+public JobEnd end(String what, CimResult result, Duration within) { return end(what, result, within, new JobPace()); }
+
+private JobEnd end(String what, CimResult result, Duration within, JobPace pace) { if (result.returnValue() == DONE) { return new JobEnd(true, List::of); } if (result.returnValue() != JOB_STARTED) { throw ErrorCodes.exception(what, result); } return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within, pace); }
 
     private static HypervisorException noJob(String what) {
         return ErrorCodes.exception(
@@ -273,10 +288,10 @@ public final class HostCalls {
         }
     }
 
-    private JobEnd await(String what, CimReference job, Duration within) {
+    private JobEnd await(String what, CimReference job, Duration within, JobPace pace) {
         long begun = System.nanoTime();
         long end = begun + within.toNanos();
-        int percent = 0;
+        int percent = 0; LockSupport.parkNanos(pace.firstWait().toNanos());
         while (true) {
             long asked = System.nanoTime();
             JobView view = poll(job);
@@ -284,7 +299,7 @@ public final class HostCalls {
                 case GONE -> {
                     return new JobEnd(false, List::of);
                 }
-                case SUCCEEDED -> {
+                case SUCCEEDED -> { pace.succeeded(view.elapsed(), Duration.ofNanos(asked - begun), Duration.ofNanos(System.nanoTime() - asked));
                     return new JobEnd(true, () -> errors(job));
                 }
                 case FAILED -> {

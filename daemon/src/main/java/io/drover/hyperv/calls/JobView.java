@@ -1,5 +1,7 @@
 package io.drover.hyperv.calls;
 
+import io.drover.hyperv.wsman.CimException;
+import java.time.Duration;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimInstance;
 import java.util.List;
@@ -13,10 +15,11 @@ import java.util.Set;
  * @param hasWarnings whether it succeeded with warnings
  * @param errorCode ErrorCode; 0 if there is none
  * @param error ErrorDescription, for display
+ * @param elapsed how long it has run; zero if the host does not say
  */
 public record JobView(
-        Stage stage, int percent, boolean isCancellable, boolean hasWarnings, int errorCode, String error) {
-    static final JobView GONE = new JobView(Stage.GONE, 0, false, false, 0, "");
+        Stage stage, int percent, boolean isCancellable, boolean hasWarnings, int errorCode, String error, Duration elapsed) {
+    static final JobView GONE = new JobView(Stage.GONE, 0, false, false, 0, "", Duration.ZERO);
 
     private static final int COMPLETED = 7;
     private static final int COMPLETED_WITH_WARNINGS = 32768;
@@ -41,8 +44,12 @@ public record JobView(
                 job.bool("Cancellable").orElse(true),
                 state == COMPLETED_WITH_WARNINGS,
                 errorCode,
-                job.text("ErrorDescription").orElse(""));
-    }
+                job.text("ErrorDescription").orElse(""), elapsed(job)); }
+
+private static Duration elapsed(CimInstance job) {
+try { return job.interval("ElapsedTime").orElse(Duration.ZERO); } catch (CimException e) {
+// It only saves polls, so an unreadable value must not fail the job.
+return Duration.ZERO; } }
 
     /** Success needs both a completed state and no error code; hosts have been seen to give only one. */
     static Stage stage(int jobState, int errorCode) {

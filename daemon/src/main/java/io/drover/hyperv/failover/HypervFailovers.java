@@ -1,5 +1,6 @@
 package io.drover.hyperv.failover;
 
+import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.ExpectedRegistrations;
 import io.drover.hyperv.guests.Registration;
@@ -27,7 +28,7 @@ import java.util.stream.Stream;
 /** The owner's side of a failover. See {@link io.drover.hypervisor.HostManagement}. Blocks; thread-safe. */
 public final class HypervFailovers {
 
-    private static final String OF_BACKUP = "Microsoft:Hyper-V:Snapshot:Recovery";
+    private static final String OF_BACKUP = HostCalls.CHECKPOINT + "Recovery";
     private static final Duration STEP = Duration.ofMinutes(2);
 
     private final HostCalls calls;
@@ -75,7 +76,10 @@ public final class HypervFailovers {
         }
     }
 
-    public DefinitionImport.Result locate(VmSpec vm) {
+    public void prepareImport(VmSpec vm) {
+expected.orElseImport(vm.id(), () -> registration.hasPlanned(vm.id(), vm.hypervisorId()), () -> files.prepareImport(vm, CopyMonitor.FORBID)); }
+
+public DefinitionImport.Result locate(VmSpec vm) {
         return files.locate(vm);
     }
 
@@ -119,12 +123,7 @@ public final class HypervFailovers {
         if (checkpointsAtFailover.isEmpty()) {
             return;
         }
-        CimQuery query = CimQuery.of(
-                CimNamespace.VIRTUALIZATION,
-                "SELECT * FROM Msvm_VirtualSystemSettingData WHERE VirtualSystemIdentifier = '" + guidOf(vm)
-                        + "' AND VirtualSystemType = '" + OF_BACKUP + "'");
-        for (CimInstance checkpoint : calls.list("the checkpoints of a VM", query)) {
-            if (checkpointsAtFailover.stream()
+        for (CimInstance checkpoint : calls.checkpoints(guidOf(vm))) { if (checkpoint.requiredText("VirtualSystemType").equals(OF_BACKUP) && checkpointsAtFailover.stream()
                     .anyMatch(checkpoint.text("ConfigurationID").orElse("")::equalsIgnoreCase)) {
                 String name = checkpoint.text("ElementName").orElse("");
                 acts.aboutTo("its checkpoint '" + name + "' is merged", Grounds.BACKUP_BROKEN_OFF);

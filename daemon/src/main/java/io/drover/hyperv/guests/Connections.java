@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
@@ -33,7 +34,7 @@ public final class Connections {
     public static final String CONNECTION = "Msvm_EthernetPortAllocationSettingData";
 
     private final HostCalls calls;
-    private final Map<String, String> switches;
+    private final Map<String, String> switches; private final Supplier<Map<String, CimReference>> recentSwitches = new SharedRead<>(this::switchesHere, System::nanoTime);
 
     /**
      * Creates the connections for one host.
@@ -137,10 +138,15 @@ public final class Connections {
 
     /** Begins the reads of {@link #mend}, and returns the rest of it. */
     Runnable mending(VmId vm, String guid) {
-        Supplier<Map<String, CimReference>> known = ReadAhead.of(this::switchesHere);
+        Supplier<Map<String, CimReference>> known = ReadAhead.of(recentSwitches);
         Supplier<List<CimInstance>> connections = ReadAhead.of(() -> connected(guid));
-        return () -> reconnect(vm, guid, known.get(), connections.get());
-    }
+        return () -> reconnect(vm, guid, switchesFor(connections.get(), known.get()), connections.get()); }
+
+/** Only a new listing shows that a switch is missing, because somebody may just have added it. */
+private Map<String, CimReference> switchesFor(List<CimInstance> connections, Map<String, CimReference> recent) {
+ boolean lacksOne = connections.stream().anyMatch(each -> isLoose(each, recent) && substitute(each, recent).isEmpty());
+ return lacksOne ? switchesHere() : recent;
+}
 
     private void reconnect(VmId vm, String guid, Map<String, CimReference> known, List<CimInstance> connections) {
         Map<String, CimReference> mended = new TreeMap<>();
@@ -159,8 +165,7 @@ public final class Connections {
     }
 
     /** Reconnects a checkpoint of a planned VM, or disconnects it from a switch that this host lacks. Returns whether it has changed anything. */
-    boolean mendCheckpoint(VmId vm, String checkpoint) {
-        Map<String, CimReference> known = switchesHere();
+    boolean mendCheckpoint(VmId vm, String checkpoint, Map<String, CimReference> known) {
         List<InstanceText> changes = connected(checkpoint).stream()
                 .filter(each -> isLoose(each, known))
                 .map(each -> substitute(each, known)
@@ -171,12 +176,7 @@ public final class Connections {
                                 .build()))
                 .toList();
         if (!changes.isEmpty()) {
-            calls.run(
-                    "cannot change the switches of a checkpoint of VM '" + vm + "'",
-                    CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
-                            .instances("ResourceSettings", changes)
-                            .build(),
-                    STEP);
+            calls.modifyResources("cannot change the switches of a checkpoint of VM '" + vm + "'", changes, STEP);
         }
         return !changes.isEmpty();
     }
@@ -200,17 +200,7 @@ public final class Connections {
     /** Writes connections and reads them back, because hosts have been seen to accept a setting and drop it. */
     private void connect(VmId vm, String guid, Map<String, CimReference> wanted) {
         String what = "cannot connect VM '" + vm + "' to the switches of this host";
-        calls.run(
-                what,
-                CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
-                        .instances(
-                                "ResourceSettings",
-                                wanted.entrySet().stream()
-                                        .map(each -> MoveSettings.connection(
-                                                each.getKey(), each.getValue().path(".")))
-                                        .toList())
-                        .build(),
-                STEP);
+        calls.modifyResources(what, wanted.entrySet().stream().map(each -> MoveSettings.connection(each.getKey(), each.getValue().path("."))).toList(), STEP);
         boolean isKept = calls.settings(CONNECTION, guid).stream()
                 .allMatch(each -> Optional.ofNullable(wanted.get(each.requiredText("InstanceID")))
                         .map(which -> leadsTo(each, which))
@@ -227,7 +217,7 @@ public final class Connections {
                 .anyMatch(path -> path.toUpperCase(Locale.ROOT).contains(id));
     }
 
-    private Map<String, CimReference> switchesHere() {
+    Map<String, CimReference> switchesHere() {
         Map<String, CimReference> all = new HashMap<>();
         for (CimInstance each :
                 calls.list("the switches of the host", CimQuery.all(HostCalls.type("Msvm_VirtualEthernetSwitch")))) {

@@ -66,12 +66,11 @@ public final class DvdImages {
     /** Ejects the images that explain a failure, and returns whether there were any. */
     boolean ejectAfter(VmId vm, String guid, HypervisorException failure) {
         boolean isFileMissing = failure.kind() == HypervisorException.Kind.STORAGE_UNREACHABLE;
-        boolean mayBeImage = isFileMissing
-                || failure.kind() == HypervisorException.Kind.FAILED
-                || failure.kind() == HypervisorException.Kind.STORAGE_LOCKED;
-        return mayBeImage
-                && !ErrorCodes.isUndecided(failure)
-                && eject(vm, guid, HostRefusal.errorsOf(failure), isFileMissing);
+        List<HostError> errors = HostRefusal.errorsOf(failure);
+// Starts are repeated for as long as a disk is locked. Hyper-V takes only images with this ending.
+boolean isImageLocked = failure.kind() == HypervisorException.Kind.STORAGE_LOCKED && errors.stream().anyMatch(error -> error.mentions(".iso"));
+boolean mayBeImage = isFileMissing || isImageLocked || failure.kind() == HypervisorException.Kind.FAILED;
+return mayBeImage && !ErrorCodes.isUndecided(failure) && eject(vm, guid, errors, isFileMissing);
     }
 
     /**

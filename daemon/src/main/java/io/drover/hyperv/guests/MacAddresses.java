@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.wsman.CimInstance;
@@ -27,7 +28,7 @@ public final class MacAddresses {
     private static final List<String> ADAPTERS =
             List.of("Msvm_SyntheticEthernetPortSettingData", "Msvm_EmulatedEthernetPortSettingData");
 
-    private final HostCalls calls;
+    private final HostCalls calls; private final Supplier<Predicate<String>> recentPool = new SharedRead<>(this::pool, System::nanoTime);
 
     public MacAddresses(HostCalls calls) {
         this.calls = calls;
@@ -43,7 +44,7 @@ public final class MacAddresses {
 
     /** Begins the reads of {@link #keep}, and returns the rest of it. */
     Runnable keeping(VmId vm, String guid) {
-        Supplier<Predicate<String>> pool = ReadAhead.of(this::pool);
+        Supplier<Predicate<String>> pool = ReadAhead.of(recentPool);
         Map<String, Supplier<List<CimInstance>>> adapters = new LinkedHashMap<>();
         ADAPTERS.forEach(type -> adapters.put(
                 type,
@@ -56,12 +57,7 @@ public final class MacAddresses {
         try {
             List<InstanceText> changes = wanted.get();
             if (!changes.isEmpty()) {
-                calls.run(
-                        "cannot keep its MAC addresses",
-                        CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
-                                .instances("ResourceSettings", changes)
-                                .build(),
-                        HostCalls.CALL);
+                calls.modifyResources("cannot keep its MAC addresses", changes, HostCalls.CALL);
                 LOG.info(
                         "vm {}: {} dynamic MAC addresses are static now, so that this host keeps them",
                         vm,

@@ -1,5 +1,8 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimReference;
+import java.util.Map;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.wsman.CimQuery;
@@ -20,8 +23,8 @@ record PlannedCheckpoints(HostCalls calls, Connections connections, DvdImages im
     boolean repair(VmId vm, String guid, List<HostError> errors) {
         boolean isChanged = false;
         try {
-            for (String checkpoint : identifiers(guid)) {
-                isChanged |= connections.mendCheckpoint(vm, checkpoint);
+            List<CimInstance> all = calls.checkpoints(guid); Map<String, CimReference> switches = all.isEmpty() ? Map.of() : connections.switchesHere(); for (CimInstance settings : all) { String checkpoint = Inventory.guidOf(settings.text("InstanceID").orElse(""));
+                isChanged |= connections.mendCheckpoint(vm, checkpoint, switches);
                 isChanged |= images.ejectFromCheckpoint(vm, checkpoint, errors);
             }
         } catch (HypervisorException e) {
@@ -30,15 +33,5 @@ record PlannedCheckpoints(HostCalls calls, Connections connections, DvdImages im
         return isChanged;
     }
 
-    private List<String> identifiers(String guid) {
-        return calls
-                .list(
-                        "the checkpoints of a VM",
-                        CimQuery.where(
-                                HostCalls.type("Msvm_VirtualSystemSettingData"), "VirtualSystemIdentifier", guid))
-                .stream()
-                .map(settings -> Inventory.guidOf(settings.text("InstanceID").orElse("")))
-                .filter(id -> Inventory.isGuid(id) && !id.equalsIgnoreCase(guid))
-                .toList();
-    }
+    
 }

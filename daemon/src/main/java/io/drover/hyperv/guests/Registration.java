@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.JobPace;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
@@ -50,7 +51,7 @@ public final class Registration {
     private final Connections connections;
     private final PlannedFiles files;
     private final DvdImages images;
-    private final PlannedCheckpoints checkpoints;
+    private final PlannedCheckpoints checkpoints; private final MacAddresses addresses; private final JobPace imports = new JobPace(); private final JobPace realizations = new JobPace();
 
     /**
      * Creates an instance for one host.
@@ -63,7 +64,7 @@ public final class Registration {
         this.calls = calls;
         this.folders = List.copyOf(folders);
         this.connections = connections;
-        this.files = new PlannedFiles(calls);
+        this.files = new PlannedFiles(calls); this.addresses = new MacAddresses(calls);
         this.checkpoints = new PlannedCheckpoints(calls, connections, images);
     }
 
@@ -224,7 +225,7 @@ public final class Registration {
             calls.run(
                     "cannot realise VM '" + vm.id() + "'",
                     onPlanned("RealizePlannedSystem", "PlannedSystem", vm.hypervisorId()),
-                    STEP);
+                    STEP, realizations);
         } catch (HypervisorException e) {
             if (ErrorCodes.isUndecided(e) || !repair.getAsBoolean()) {
                 throw e;
@@ -274,7 +275,7 @@ public final class Registration {
                                 .text("SnapshotFolder", parent(parent(place)) + "\\Snapshots")
                                 .bool("GenerateNewSystemIdentifier", false)
                                 .build(),
-                        STEP);
+                        STEP, imports);
                 return place;
             } catch (HypervisorException e) {
                 if (HostRefusal.is(e, HypervProblem.UNKNOWN)) {
@@ -292,7 +293,7 @@ public final class Registration {
     /** Begins to read a planned VM's adapters, and returns the step that fits them to this host. */
     private Runnable mendingNetwork(VmSpec vm) {
         Runnable connect = connections.mending(vm.id(), vm.hypervisorId());
-        Runnable keepAddresses = new MacAddresses(calls).keeping(vm.id(), vm.hypervisorId());
+        Runnable keepAddresses = addresses.keeping(vm.id(), vm.hypervisorId());
         return () -> {
             connect.run();
             keepAddresses.run();

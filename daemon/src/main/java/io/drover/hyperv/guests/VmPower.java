@@ -1,5 +1,6 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.calls.JobPace;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
@@ -46,7 +47,7 @@ public final class VmPower {
     private static final long UNDER_WAY = 32782;
 
     private final HostCalls calls;
-    private final Inventory inventory;
+    private final Inventory inventory; private final JobPace starts = new JobPace();
 
     public VmPower(HostCalls calls, Inventory inventory) {
         this.calls = calls;
@@ -109,7 +110,7 @@ public final class VmPower {
     public void change(VmId vm, String guid, int requested, GuestState wanted) {
         boolean isSaved =
                 settled(vm, guid).filter(now -> now.state() == GuestState.SAVED).isPresent();
-        changeSettled(vm, guid, requested, wanted, isSaved || requested == SAVE ? LONG_CHANGE : CHANGE);
+        changeSettled(vm, guid, requested, wanted, isSaved || requested == SAVE ? LONG_CHANGE : CHANGE, new JobPace());
     }
 
     /** Starts a VM that the caller has just read. */
@@ -118,13 +119,13 @@ public final class VmPower {
             settled(vm, now.guid());
         }
         changeSettled(
-                vm, now.guid(), START, GuestState.RUNNING, now.state() == GuestState.SAVED ? LONG_CHANGE : CHANGE);
+                vm, now.guid(), START, GuestState.RUNNING, now.state() == GuestState.SAVED ? LONG_CHANGE : CHANGE, starts);
     }
 
-    private void changeSettled(VmId vm, String guid, int requested, GuestState wanted, Duration limit) {
+    private void changeSettled(VmId vm, String guid, int requested, GuestState wanted, Duration limit, JobPace pace) {
         String what = "cannot bring VM '" + vm + "' into the state " + wanted;
         try {
-            calls.run(what, stateChange(guid, requested), limit);
+            calls.run(what, stateChange(guid, requested), limit, pace);
         } catch (HypervisorException e) {
             // The VM may have been in that state already, or only the response was lost.
             Optional<SystemFacts> now = isUnanswered(e) ? awaited(vm, guid, wanted) : settled(vm, guid);

@@ -35,12 +35,7 @@ public final class VmSizes {
         long most = isDynamic ? memory.uint64("Limit").orElse(mebibytes) : mebibytes;
         newMemory.uint64("Reservation", Math.min(least, mebibytes)).uint64("Limit", Math.max(most, mebibytes));
         InstanceText.Builder newProcessors = changed(PROCESSORS, settings(what, PROCESSORS, guid), vm.cpus());
-        calls.run(
-                what,
-                CimInvocation.of(HostCalls.management(), "ModifyResourceSettings")
-                        .instances("ResourceSettings", List.of(newMemory.build(), newProcessors.build()))
-                        .build(),
-                LIMIT);
+        calls.modifyResources(what, List.of(newMemory.build(), newProcessors.build()), LIMIT);
         if (settings(what, MEMORY, guid).uint64(QUANTITY).orElse(0) != mebibytes
                 || settings(what, PROCESSORS, guid).uint64(QUANTITY).orElse(0) != vm.cpus()) {
             throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");

@@ -194,7 +194,9 @@ public final class HypervManagement implements HostManagement {
         return failovers.copyDefinition(request, surveyor.computer());
     }
 
-    @Override
+    @Override public void prepareImport(VmSpec vm) { failovers.prepareImport(vm); }
+
+@Override
     public DefinitionImport.Result locate(VmSpec vm) {
         return failovers.locate(vm);
     }

@@ -14,7 +14,7 @@ import java.util.Locale;
 
 /** The checkpoints and reference points of one scratch VM. Blocks. */
 final class ScratchCheckpoints {
-    private static final String CHECKPOINT = "Microsoft:Hyper-V:Snapshot:";
+    
     private static final String POINT = "Msvm_VirtualSystemReferencePoint";
     private static final int LASTING = 2;
     private static final int OF_BACKUP = 32768;
@@ -37,15 +37,10 @@ final class ScratchCheckpoints {
     }
 
     private List<CimInstance> all() {
-        return ofVm("Msvm_VirtualSystemSettingData").stream()
-                .filter(each -> each.text("VirtualSystemType").orElse("").startsWith(CHECKPOINT))
-                .toList();
+        return calls.checkpoints(vm.guid());
     }
 
-    private List<CimInstance> ofVm(String type) {
-        return calls.list(
-                "the checkpoints of a VM", CimQuery.where(HostCalls.type(type), "VirtualSystemIdentifier", vm.guid()));
-    }
+    
 
     void take() {
         take(LASTING);
@@ -79,7 +74,7 @@ final class ScratchCheckpoints {
     /** A backup's checkpoint is not for applying. */
     void applyEach() {
         all().stream()
-                .filter(each -> each.requiredText("VirtualSystemType").equals(CHECKPOINT + "Realized"))
+                .filter(each -> each.requiredText("VirtualSystemType").equals(HostCalls.CHECKPOINT + "Realized"))
                 .forEach(this::apply);
     }
 
@@ -104,7 +99,7 @@ final class ScratchCheckpoints {
     }
 
     int referencePoints() {
-        return ofVm(POINT).size();
+        return calls.list("the reference points of a VM", HostCalls.ownedBy(POINT, vm.guid())).size();
     }
 
     private static CimReference reference(CimInstance checkpoint) {

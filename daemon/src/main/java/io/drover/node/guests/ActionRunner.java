@@ -273,7 +273,8 @@ final class ActionRunner {
             case HAND_OVER -> moves.handOver(decision.spec(), call.target().orElseThrow());
             case COPY_DEFINITION ->
                 management().copyDefinition(call.definitionImport().orElseThrow());
-            case LOCATE -> management().locate(decision.spec());
+            case PREPARE_IMPORT -> management().prepareImport(decision.spec(), permit);
+case LOCATE -> management().locate(decision.spec());
             case RETIRE -> irreversible.retire(management(), decision.spec(), RemovalUrgency.ROUTINE, permit);
             case RETIRE_TO_START ->
                 irreversible.retire(management(), decision.spec(), RemovalUrgency.HOST_NEEDED, permit);

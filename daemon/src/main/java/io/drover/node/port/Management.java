@@ -24,7 +24,9 @@ public interface Management {
     /** If the disks are locked, this also asks for them, as {@link Guests#start} does. */
     CompletionStage<DefinitionImport.Result> copyDefinition(DefinitionImport request);
 
-    CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
+    CompletionStage<Void> prepareImport(VmSpec vm, Permit permit);
+
+CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
 
     CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts);
 

@@ -223,7 +223,7 @@ final class ArbitraryEvents {
             return new NodeEvent.Tick();
         }
         return switch (asked.call().kind()) {
-            case COPY_DEFINITION, LOCATE, RETIRE, RETIRE_TO_START, RETIRE_URGENTLY, SEPARATE, TIDY ->
+            case COPY_DEFINITION, PREPARE_IMPORT, LOCATE, RETIRE, RETIRE_TO_START, RETIRE_URGENTLY, SEPARATE, TIDY ->
                 new NodeEvent.Tick();
             case CLOSE_HANDLES, CLOSE_HANDLES_BY_WINRM ->
                 new NodeEvent.HandlesClosed(asked.vm(), asked.id(), new ClosedHandles(1, ""));

@@ -8,6 +8,7 @@ import io.drover.model.VmId;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DefinitionImport;
+import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
@@ -16,13 +17,14 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpecBuilder;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Nine VMs fail over to a Hyper-V host with four start slots. The next ones are prepared while the first start. */
 class FailoverQueueTest {
     private static final String OLD_FOLDER = "\\\\fs\\vms\\old";
-    private static final String NEW_FOLDER = "\\\\fs\\vms\\new";
+    private static final String NEW_FOLDER = OLD_FOLDER + "\\drover";
 
     private final NodeWorld world = new NodeWorld();
 
@@ -48,10 +50,10 @@ class FailoverQueueTest {
         return world.store.get(vm(number)).record();
     }
 
-    /** Carries out all decisions except the calls of one kind, which stay pending. */
-    private void runUpTo(GuestCall.Kind kind) {
+    /** Carries out all decisions except the calls of some kinds, which stay pending. */
+    private void runUpTo(GuestCall.Kind... kinds) {
         world.give(new NodeEvent.Hinted(WatchedRecord.ASSIGNMENTS));
-        Predicate<NodeDecision> isDue = decision -> !isCall(decision, kind);
+        Predicate<NodeDecision> isDue = decision -> Stream.of(kinds).noneMatch(kind -> isCall(decision, kind));
         while (world.asked.stream().anyMatch(isDue)) {
             NodeDecision next = world.asked.stream().filter(isDue).findFirst().orElseThrow();
             world.asked.remove(next);
@@ -63,7 +65,10 @@ class FailoverQueueTest {
     }
 
     private static NodeEvent takenOver(NodeDecision.Call call) {
-        String copy = call.spec().definition().replace(OLD_FOLDER, NEW_FOLDER);
+        String copy = DefinitionPath.of(call.spec().definition())
+                .orElseThrow()
+                .next(call.generation(), "a1b2c3")
+                .file();
         return new NodeEvent.DefinitionCopied(call.vm(), call.id(), new DefinitionImport.Result(copy, ""));
     }
 
@@ -76,6 +81,15 @@ class FailoverQueueTest {
                 .filter(decision -> isCall(decision, kind))
                 .map(decision -> ((NodeDecision.Call) decision).vm())
                 .toList();
+    }
+
+    private NodeDecision.Call take(GuestCall.Kind kind) {
+        NodeDecision first = world.asked.stream()
+                .filter(decision -> isCall(decision, kind))
+                .findFirst()
+                .orElseThrow();
+        world.asked.remove(first);
+        return (NodeDecision.Call) first;
     }
 
     private void finishOneStart() {
@@ -98,6 +112,34 @@ class FailoverQueueTest {
                 .allSatisfy(
                         number -> assertThat(stored(number).spec().definition()).startsWith(NEW_FOLDER));
         assertThat(world.phase(vm(9))).isEqualTo(new Phase.Assigned(SELF));
+    }
+
+    @Test
+    void waitingVmsDoTheirFileWorkBeforeTheyHaveASlot() {
+        runUpTo(GuestCall.Kind.START, GuestCall.Kind.PREPARE_IMPORT);
+
+        assertThat(pending(GuestCall.Kind.PREPARE_IMPORT)).containsExactlyInAnyOrder(vm(5), vm(6), vm(7), vm(8));
+        assertThat(take(GuestCall.Kind.PREPARE_IMPORT).spec().definition()).startsWith(NEW_FOLDER);
+    }
+
+    @Test
+    void failedPreparationIsLeftToTheStart() {
+        runUpTo(GuestCall.Kind.START, GuestCall.Kind.PREPARE_IMPORT);
+        NodeDecision.Call call = take(GuestCall.Kind.PREPARE_IMPORT);
+
+        world.give(new NodeEvent.Failed(call.vm(), call.id(), FailureKind.OTHER, "the share is slow", ""));
+        finishOneStart();
+
+        assertThat(pending(GuestCall.Kind.START)).hasSize(4).contains(call.vm());
+    }
+
+    @Test
+    void startsOfABatchShareTheRegularPoll() {
+        runUpTo(GuestCall.Kind.START);
+
+        finishOneStart();
+
+        assertThat(world.asked).noneMatch(NodeDecision.Poll.class::isInstance);
     }
 
     @Test

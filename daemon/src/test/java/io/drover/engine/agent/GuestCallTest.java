@@ -24,7 +24,7 @@ class GuestCallTest {
                 "RESUME",
                 "TRY_DISKS",
                 "RECOVERY_RESUME",
-                "COPY_DEFINITION",
+                "COPY_DEFINITION", "PREPARE_IMPORT",
                 "RETIRE",
                 "RETIRE_TO_START",
                 "RETIRE_URGENTLY",

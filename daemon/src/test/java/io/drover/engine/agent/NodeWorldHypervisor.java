@@ -59,7 +59,8 @@ final class NodeWorldHypervisor {
                 world.sending.remove(vm);
                 yield new NodeEvent.Done(vm, id);
             }
-            case COPY_DEFINITION,
+            case PREPARE_IMPORT -> new NodeEvent.Done(vm, id);
+case COPY_DEFINITION,
                     LOCATE,
                     RETIRE,
                     RETIRE_TO_START,

@@ -1,5 +1,6 @@
 package io.drover.hyperv.calls;
 
+import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.MigrationSettings;
@@ -108,7 +109,7 @@ class ErrorCodesTest {
         "5, UNKNOWN"
     })
     void codeOfAJobThatNamesNoErrorDecidesAsAReturnValueWould(int code, HypervProblem problem) {
-        JobView job = new JobView(JobView.Stage.FAILED, 0, false, false, code, "何か");
+        JobView job = new JobView(JobView.Stage.FAILED, 0, false, false, code, "何か", Duration.ZERO);
         assertThat(ErrorCodes.of(job.asErrors())).isEqualTo(problem);
     }
 
