@@ -50,6 +50,8 @@ record HostRecording(AssumptionTable table, Map<String, Set<String>> answers) {
                 parts.add("HTTP " + record.path("status").asInt());
                 VALUE.matcher(record.path("xml").asText())
                         .results()
+                        // It has a value only if a read happens to meet a VM between two states.
+                        .filter(value -> !value.group(1).equals("OtherEnabledState"))
                         .forEach(value -> parts.add(
                                 value.group(1) + (CODES.contains(value.group(1)) ? "=" + value.group(2) : "")));
             }
