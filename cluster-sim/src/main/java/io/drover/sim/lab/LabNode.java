@@ -462,7 +462,7 @@ final class LabNode {
                         .anyMatch(argument -> argument.contains(folder)));
     }
 
-    private static Optional<ProcessHandle> living(Path pidFile) {
+    static Optional<ProcessHandle> living(Path pidFile) {
         try {
             if (!Files.exists(pidFile)) {
                 return Optional.empty();

@@ -34,7 +34,9 @@ final class RedfishSwitch implements PowerSwitch {
     private static final String RESET = SYSTEM + "/Actions/ComputerSystem.Reset";
 
     private final Path folder;
-    private final String namespace;
+    private final String serial;
+    private final Runnable cutPower;
+    private final Runnable onPowerOnRequest;
     private final Duration delay;
     private final HttpsServer server;
     private final ExecutorService threads = Executors.newCachedThreadPool();
@@ -47,8 +49,22 @@ final class RedfishSwitch implements PowerSwitch {
      * @param delay how long each request takes
      */
     RedfishSwitch(Path folder, String namespace, String address, Duration delay) throws IOException {
+        this(folder, namespace, address, delay, () -> killAllIn(namespace), () -> {});
+    }
+
+    /**
+     * Starts the controller of any host that is on. The actions may run on the controller's threads.
+     *
+     * @param cutPower returns when nothing runs on the host any more
+     * @param onPowerOnRequest may boot the host, and then calls {@link #switchOn}
+     */
+    RedfishSwitch(
+            Path folder, String serial, String address, Duration delay, Runnable cutPower, Runnable onPowerOnRequest)
+            throws IOException {
         this.folder = folder;
-        this.namespace = namespace;
+        this.serial = serial;
+        this.cutPower = cutPower;
+        this.onPowerOnRequest = onPowerOnRequest;
         this.delay = delay;
         Files.setPosixFilePermissions(
                 Files.writeString(folder.resolve("password"), "lab-only"),
@@ -91,6 +107,8 @@ final class RedfishSwitch implements PowerSwitch {
             Waits.pass(delay);
             if (sent.contains("ForceOff")) {
                 switchOff();
+            } else if (sent.contains("\"On\"")) {
+                onPowerOnRequest.run();
             }
             exchange.getResponseHeaders().add("X-Auth-Token", "lab");
             exchange.sendResponseHeaders(200, body.length);
@@ -103,7 +121,7 @@ final class RedfishSwitch implements PowerSwitch {
             case SYSTEMS -> "{\"Members\": [{\"@odata.id\": \"" + SYSTEM + "\"}]}";
             case SYSTEM -> """
                     {"SerialNumber": "%s", "PowerState": "%s", "Actions": {"#ComputerSystem.Reset": {"target": "%s"}}}
-                    """.formatted(namespace, isOn ? "On" : "Off", RESET);
+                    """.formatted(serial, isOn ? "On" : "Off", RESET);
             default -> "{\"RedfishVersion\": \"1.6.0\"}";
         };
     }
@@ -120,7 +138,7 @@ final class RedfishSwitch implements PowerSwitch {
                 """.formatted(
                         server.getAddress().getHostString(),
                         server.getAddress().getPort(),
-                        namespace,
+                        serial,
                         folder.resolve("password"),
                         folder.resolve("ca.pem"));
     }
@@ -132,9 +150,13 @@ final class RedfishSwitch implements PowerSwitch {
 
     @Override
     public void switchOff() {
+        cutPower.run();
+        isOn = false;
+    }
+
+    private static void killAllIn(String namespace) {
         var unused = Shell.succeeds(
                 "sh", "-c", "while left=$(ip netns pids $0) && [ -n \"$left\" ]; do kill -KILL $left; done", namespace);
-        isOn = false;
     }
 
     @Override

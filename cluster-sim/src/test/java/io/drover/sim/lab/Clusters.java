@@ -172,6 +172,17 @@ final class Clusters implements AutoCloseable {
     /** Also takes environment variables for all processes, and further options of {@code drover local up}. */
     HypervCluster hypervOnSamba(boolean hasLeases, Duration lease, Map<String, String> variables, String... options)
             throws IOException {
+        HypervCluster cluster = configureOnSamba(hasLeases, 256, variables);
+        synchronized (STARTING) {
+            cluster.up(
+                    0, Stream.concat(Stream.of("--witness"), Stream.of(options)).toArray(String[]::new));
+            cluster.setLease(lease);
+        }
+        return cluster;
+    }
+
+    /** Returns a cluster on a Samba share without starting it. Skips the test unless it runs as root. */
+    HypervCluster configureOnSamba(boolean hasLeases, long shareMiB, Map<String, String> variables) throws IOException {
         SambaAssumptions.assumeSamba();
         // Samba cleans up after the emulator is killed. The folder can be deleted only after that.
         closeLater(() -> await("Samba's mounts are gone")
@@ -179,14 +190,8 @@ final class Clusters implements AutoCloseable {
                 .until(() -> !Files.readString(Path.of("/proc/self/mounts")).contains(folder + "/")));
         Map<String, String> environment = new HashMap<>(variables);
         environment.put("DROVER_SIM_SAMBA", hasLeases ? "leases" : "no-leases");
-        environment.put("DROVER_SIM_SAMBA_MIB", "256");
-        HypervCluster cluster = closeLater(new HypervCluster(folder, environment));
-        synchronized (STARTING) {
-            cluster.up(
-                    0, Stream.concat(Stream.of("--witness"), Stream.of(options)).toArray(String[]::new));
-            cluster.setLease(lease);
-        }
-        return cluster;
+        environment.put("DROVER_SIM_SAMBA_MIB", Long.toString(shareMiB));
+        return closeLater(new HypervCluster(folder, environment));
     }
 
     /** Only for isolated tests: a busy machine delays the pause of an emulated guest until the guard turns it off. */

@@ -21,11 +21,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.stream.Stream;
 import org.awaitility.core.ConditionTimeoutException;
 import org.awaitility.core.ThrowingRunnable;
@@ -45,11 +47,13 @@ final class HypervCluster implements AutoCloseable {
     private final Path home;
     private final Path directory;
     private final Map<String, String> environment;
-    private final Map<String, Process> restarted = new HashMap<>();
-    private final Set<ProcessHandle> started = new LinkedHashSet<>();
+    private final Map<String, Process> restarted = new ConcurrentHashMap<>();
+    private final Set<ProcessHandle> started = new CopyOnWriteArraySet<>();
 
     /** The guards and servers that have outlived their agents, by node. */
-    private final Map<String, List<ProcessHandle>> orphans = new HashMap<>();
+    private final Map<String, List<ProcessHandle>> orphans = new ConcurrentHashMap<>();
+
+    private volatile boolean usesLauncher;
 
     /**
      * Not brought up yet.
@@ -82,6 +86,26 @@ final class HypervCluster implements AutoCloseable {
 
     /** Starts the cluster, with further options of {@code drover local up}. */
     void up(int vms, String... more) throws IOException {
+try { Command.Result up = droverProcess(upArguments(vms, more)); assertThat(up.code()).as(up.all()).isZero(); } finally {
+// A command that was killed for taking too long has left its processes running.
+rememberProcesses(); } }
+
+/**
+ * Lets {@code drover local up} configure three nodes and start their hosts, but kills it and its agents before they
+ * form a cluster. From then on, {@link #startAgent} uses the built jar and the shipped launcher, with its JVM flags.
+ */
+void install(String... more) throws IOException {
+try (Command up = start(upArguments(0, more))) {
+await().atMost(LIMIT).untilAsserted(() -> assertThat(up.errSoFar()).contains("node3: agent started"));
+} finally { rememberProcesses(); }
+for (String node : NODES) { killAgent(node); }
+environment.put("DROVER_CLIENT_CONFIG", directory.resolve("cluster.yaml").toString());
+usesLauncher = true;
+// Ctrl-C does not reach other sessions.
+Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+}
+
+private String[] upArguments(int vms, String... more) {
         String hosts = List.of(more).contains("--witness") ? "2" : "3";
         List<String> arguments = new ArrayList<>(List.of("local", "up", "--vms", Integer.toString(vms)));
         if (!List.of(more).contains("--nodes")) {
@@ -90,8 +114,10 @@ final class HypervCluster implements AutoCloseable {
         arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
         arguments.addAll(List.of("--directory", directory.toString()));
         arguments.addAll(List.of(more));
-        Command.Result up = droverProcess(arguments.toArray(String[]::new));
-        assertThat(up.code()).as(up.all()).isZero();
+        return arguments.toArray(String[]::new); }
+
+private void rememberProcesses() throws IOException {
+if (!Files.isDirectory(directory)) { return; }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{pid,children}")) {
             for (Path file : files) {
                 started.addAll(processesIn(file));
@@ -195,17 +221,36 @@ final class HypervCluster implements AutoCloseable {
 
     /** Starts the agent of a node whose last one has ended. */
     void startAgent(String node) throws IOException {
-        ProcessBuilder agent = JavaProcess.drover(
-                        List.of(
-                                node.equals(WITNESS) ? "witness" : "agent",
-                                "--config",
-                                configOf(node).toString()),
-                        environment)
+        List<String> arguments = List.of(
+                node.equals(WITNESS) ? "witness" : "agent",
+                "--config",
+                configOf(node).toString());
+        ProcessBuilder agent = (usesLauncher ? launcher(arguments) : JavaProcess.drover(arguments, environment))
                 .redirectErrorStream(true)
                 .redirectOutput(ProcessBuilder.Redirect.appendTo(
                         directory.resolve(node + ".log").toFile()));
         restarted.put(node, JavaProcess.start(agent));
         started.add(agent(node));
+    }
+
+    
+
+    /** Linux shares the processors evenly between sessions, so a host that boots does not starve the others. */
+private ProcessBuilder launcher(List<String> arguments) {
+        ProcessBuilder builder = new ProcessBuilder("setsid", "../deploy/bin/drover");
+        builder.command().addAll(arguments);
+        builder.environment().putAll(environment);
+        builder.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        return builder;
+    }
+
+    Path dataFolder(String node) {
+        return directory.resolve(node);
+    }
+
+    /** Returns the process that a node's agent last started as its {@code guard} or its {@code zookeeper}, if alive. */
+    Optional<ProcessHandle> service(String node, String name) {
+        return LabNode.living(dataFolder(node).resolve(name).resolve("server.pid"));
     }
 
     /** Returns the process of a node's agent. */
@@ -351,9 +396,9 @@ final class HypervCluster implements AutoCloseable {
     }
 
     /** Waits until assertions hold, and fails with what the cluster says of itself. */
-    void until(ThrowingRunnable assertions) {
-        try {
-            await().atMost(LIMIT)
+    void until(ThrowingRunnable assertions) { until(LIMIT, assertions); }
+
+void until(Duration limit, ThrowingRunnable assertions) { try { await().atMost(limit)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(500))
                     .untilAsserted(assertions);

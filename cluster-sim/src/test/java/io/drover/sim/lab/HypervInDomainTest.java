@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -47,6 +46,7 @@ class HypervInDomainTest {
 
     private Clusters clusters;
     private HypervCluster cluster;
+    private LabDomain domain;
     private Kdc kdc;
     private int restarts;
 
@@ -66,18 +66,9 @@ class HypervInDomainTest {
 
     private void start() throws Exception {
         SambaAssumptions.assumeSamba();
-        kdc = Kdc.start(Files.createDirectory(clusters.folder().resolve("kdc")));
-        clusters.closeLater(kdc::stop);
-        kdc.add("drover");
-        kdc.add("HTTP/localhost");
-        issueTicketsFor(LONG_TICKETS);
-        kdc.keytab("drover", "keytab");
-        Map<String, String> environment = Map.of(
-                "DROVER_SIM_KEYTAB",
-                kdc.keytab("HTTP/localhost", "keytab").toString(),
-                "JAVA_TOOL_OPTIONS",
-                "-Djava.security.krb5.conf='" + kdc.krb5ConfWithDefaultTimeouts() + "'");
-        cluster = clusters.hypervOnSamba(false, LEASE, environment, "--tls");
+        domain = LabDomain.start(clusters, LONG_TICKETS);
+        kdc = domain.kdc();
+        cluster = clusters.hypervOnSamba(false, LEASE, domain.environment(), "--tls");
         cluster.run("config set failover.quarantineAfter=0 lease.killTime=" + KILL_TIME.toSeconds() + "s --yes");
         for (String node : HOSTS) {
             assertThat(cluster.configOf(node)).content().contains("kerberos", "https://", "require", "smbServers");
@@ -116,7 +107,7 @@ class HypervInDomainTest {
         assertThat(cluster.status()).doesNotContain("quorum force", "drover config set");
         assertThat(cluster.report("states")).noneMatch(line -> line.contains("RUNNING"));
 
-        issueTicketsFor(SHORT_TICKETS);
+        domain.issueTicketsFor(SHORT_TICKETS);
         kdc.run();
         restarts++;
         awaitHealthy("the cold start");
@@ -149,7 +140,7 @@ class HypervInDomainTest {
         cluster.until(() -> assertThat(cluster.tryRun("node list").out()).containsPattern(owner + " +Down"));
         cluster.awaitStatus(other + ".*" + NO_KDC);
 
-        issueTicketsFor(LONG_TICKETS);
+        domain.issueTicketsFor(LONG_TICKETS);
         kdc.setSilent(false);
         awaitRestartOn(other);
         cluster.revive(owner);
@@ -226,10 +217,6 @@ class HypervInDomainTest {
 
     private Path rebootRequest(String node) {
         return clusters.folder().resolve("reboot-" + node);
-    }
-
-    private void issueTicketsFor(Duration lifetime) throws Exception {
-        kdc.kadmin("modprinc -maxlife " + lifetime.toSeconds() + "seconds drover");
     }
 
     /** Emulated guests have no process, so this one stands in for the VM's worker. */

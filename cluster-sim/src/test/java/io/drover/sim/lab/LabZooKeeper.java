@@ -2,9 +2,16 @@ package io.drover.sim.lab;
 
 import static org.awaitility.Awaitility.await;
 
+import io.drover.config.AgentConfig;
+import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.RecordStore;
+import io.drover.coordination.zookeeper.ClientSettings;
 import io.drover.coordination.zookeeper.ZooKeeperCoordination;
 import io.drover.model.NodeId;
+import io.drover.tls.NodeTls;
+import io.drover.tls.TlsFolder;
+import io.drover.tls.TlsKeys;
+import io.drover.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -15,6 +22,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.apache.zookeeper.ZooKeeper;
 
 /** Direct access to the ZooKeeper ensemble of a {@link Lab}. */
 final class LabZooKeeper {
@@ -55,5 +63,14 @@ final class LabZooKeeper {
         } catch (IOException e) {
             return "";
         }
+    }
+
+    /** Begins to connect to a secured node's own server, with that node's keys. The caller closes the client. */
+    static ZooKeeper clientOf(AgentConfig config) throws IOException {
+        TlsFolder folder = new TlsFolder(config.dataDirectory().resolve("tls"));
+        NodeTls tls = new NodeTls(folder, TlsKeys.ofNode(folder, InstantSource.system()), TlsMode.REQUIRE);
+        ServerAddress server = config.zookeeper().embedded().orElseThrow().address();
+        return new ZooKeeper(
+                server.host() + ":" + server.clientPort(), 20_000, event -> {}, new ClientSettings(Optional.of(tls)));
     }
 }

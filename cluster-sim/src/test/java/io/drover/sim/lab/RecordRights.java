@@ -7,22 +7,14 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
-import io.drover.config.ZooKeeperConfig.ServerAddress;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.codec.RecordCodec;
-import io.drover.coordination.zookeeper.ClientSettings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.VmRecord;
-import io.drover.tls.NodeTls;
-import io.drover.tls.TlsFolder;
-import io.drover.tls.TlsKeys;
-import io.drover.tls.TlsMode;
 import java.io.IOException;
-import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import org.apache.zookeeper.CreateMode;
 import org.apache.zookeeper.KeeperException;
 import org.apache.zookeeper.KeeperException.NoAuthException;
@@ -49,11 +41,7 @@ final class RecordRights {
     static void assertThatItWritesOnlyItsOwn(LabNode node, VmId vm, String other)
             throws IOException, InterruptedException, KeeperException {
         AgentConfig config = ConfigFile.read(node.config());
-        TlsFolder folder = new TlsFolder(config.dataDirectory().resolve("tls"));
-        NodeTls tls = new NodeTls(folder, TlsKeys.ofNode(folder, InstantSource.system()), TlsMode.REQUIRE);
-        ServerAddress server = config.zookeeper().embedded().orElseThrow().address();
-        ZooKeeper client = new ZooKeeper(
-                server.host() + ":" + server.clientPort(), 20_000, event -> {}, new ClientSettings(Optional.of(tls)));
+        ZooKeeper client = LabZooKeeper.clientOf(config);
         try {
             await().atMost(Lab.LIMIT).until(() -> client.getState().isConnected());
             new RecordRights(client, config).check(vm, other);

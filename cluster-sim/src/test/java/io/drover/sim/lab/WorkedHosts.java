@@ -54,7 +54,8 @@ record WorkedHosts(Path folder) {
 
     /** Gives a node that has crashed a new boot id, although the kernel that it shares with the test runs on. */
     static void forgetBoot(Path dataFolder) throws IOException {
-        Files.delete(GuardMemory.find(dataFolder.resolve("guard")).folder().resolve("boot-id"));
+        Files.deleteIfExists(
+                GuardMemory.find(dataFolder.resolve("guard")).folder().resolve("boot-id"));
     }
 
     void patch(LabNode host) throws IOException {
