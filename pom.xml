@@ -317,9 +317,9 @@
                 </requireMavenVersion>
                 <bannedDependencies>
                   <excludes>
-                    <exclude>org.apache.zookeeper:zookeeper:(,3.9.5)</exclude>
+                    <exclude>org.apache.zookeeper:zookeeper:(,3.10.0),(3.10.0,)</exclude>
                   </excludes>
-                  <message>ZooKeeper before 3.9.5 loses committed data or carries known vulnerabilities.</message>
+                  <message>io.drover.coordination.ensemble relies on the log format and the election of exactly this ZooKeeper. Before you allow another version here, read its changes to both, and run "deploy/test damage extended".</message>
                 </bannedDependencies>
                 <dependencyConvergence/>
               </rules>

@@ -96,6 +96,14 @@ public final class TestEnsemble implements AutoCloseable {
         supervisors.get(id).stop();
     }
 
+    /** Like {@link #stop}, but the server gets no time to finish a write. */
+    void crash(int id) {
+        Supervisor supervisor = supervisors.get(id);
+        supervisor.close();
+        supervisor.process().ifPresent(ProcessHandle::destroyForcibly);
+        supervisor.stop();
+    }
+
     /** Starts a server that was stopped, with what is on its disk. */
     public void restart(int id) {
         startServer(id);
