@@ -119,7 +119,7 @@ needs_of() { # PART
     has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | usual | search | regressions | defects | mistakes | seeds | crashes | reproducible) ;;
+        fast | usual | search | regressions | defects | mistakes | seeds | crashes | damage | reproducible) ;;
         upgrade-*)
             needs_qemu
             # Releases up to 0.4.0 assemble their demonstration guest.
@@ -137,6 +137,11 @@ needs_of() { # PART
             needs_kdc
             needs_qemu
             needs_linux_guest
+            ;;
+        soak)
+            needs_root soak
+            needs_samba
+            needs_kdc
             ;;
         page)
             needs_qemu

@@ -14,7 +14,8 @@ full_parts() {
 
 # Prints what the release tier adds to the full tier.
 release_parts() {
-    printf '%s\n' defects mistakes seeds crashes long-clusters quickstart-busy endurance wine packages reproducible
+    printf '%s\n' defects mistakes seeds crashes damage long-clusters quickstart-busy endurance soak wine packages \
+        reproducible
     upgrade_parts | sed '$d'
 }
 
@@ -27,16 +28,33 @@ rotating_parts() {
     printf 'PlantedMistakesTest#%s\n' '*Fencing*+*NoLongerFits*+without*' '*Ownership*' '*Guests*'
     local clusters alone='@Tag\("release"\)|@Isolated' samba='@Tag\("samba"\)'
     mapfile -t clusters < <(cluster_tests)
-    # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba run in "samba".
+    # Two clusters run at a time. A class with long tests is a part of its own. Those on Samba have their parts.
     grep -LE "$alone|$samba" "${clusters[@]}" | class_names | xargs -n 4 | tr ' ' ,
     grep -lE "$alone" "${clusters[@]}" | xargs grep -LE "$samba" | class_names
+}
+
+# Reads paths, and prints for each the rotating part that tests it best, unless the default tier does.
+parts_for_paths() {
+    local path main=daemon/src/main/java/io/drover upgrade
+    upgrade=$(upgrade_parts | sed -n '$p')
+    while read -r path; do
+        case $path in
+            "$main"/hyperv/* | cluster-sim/src/main/*/samba/*) echo samba ;;
+            "$main"/*Codec.java | "$main"/coordination/codec/* | proto/src/*) echo "$upgrade" ;;
+            "$main"/coordination/ensemble/*) echo damage ;;
+            "$main"/hypervisor/qemu/* | "$main"/fencing/*) echo extended ;;
+            daemon/src/main/resources/*.js | deploy/page/*) echo page ;;
+            deploy/windows/* | deploy/bin/*) echo scripts ;;
+            deploy/linux/* | deploy/systemd/* | deploy/java/* | deploy/package) echo packages ;;
+        esac
+    done
 }
 
 # Prints after how many minutes on two slow cores a part is taken to hang. Split a rotating part that needs more
 # than 30, because .ci/run would never have time for it.
 minutes_of() { # PART
     case $1 in
-        usual | packages | PlantedMistakes* | scripts | extended | samba | seeds | ChangingHosts*) echo 30 ;;
+        usual | packages | PlantedMistakes* | scripts | extended | samba | soak | seeds | ChangingHosts*) echo 30 ;;
         *) echo 25 ;;
     esac
 }
@@ -147,7 +165,7 @@ run_wine() {
 
 run_scripts() {
     local check status=0
-    for check in launchers package-scripts powershell windows-package workflows; do
+    for check in ci launchers package-scripts powershell windows-package workflows; do
         "deploy/check-$check" || status=1
     done
     return $status
@@ -156,6 +174,13 @@ run_scripts() {
 # Prints how often a long part repeats its work. CI has time for a tenth.
 repeats() { # COUNT
     if is_ci; then echo $(($1 / 10)); else echo "$1"; fi
+}
+
+# Only CI's short run gets a second try, because a long one is there to find what happens rarely.
+run_soak() {
+    local options=("-Ddrover.soak.duration=$(repeats 60)m")
+    ! is_ci || options+=("$retry")
+    build && deploy/bin/drover-archive && run_classes SoakLabTest "${options[@]}"
 }
 
 # The quickstart must hold on a machine that is short of processors.
@@ -183,7 +208,7 @@ run_part() { # PART
         search) run_tests -Pfull -Dtest.tags='search & !release' ;;
         clusters) run_clusters 'laboratory & !(smoke | release | samba)' ;;
         samba) run_clusters 'samba & !release' ;;
-        long-clusters) run_clusters 'laboratory & release' ;;
+        long-clusters) run_clusters 'laboratory & release & !soak' ;;
         seeds)
             run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \
                 -Dcontract.seeds=40
@@ -191,6 +216,8 @@ run_part() { # PART
         defects) run_classes DefectsTest ;;
         mistakes) run_classes 'PlantedMistakes*Test' ;;
         crashes) run_classes FailoverCrashesTest ;;
+        damage) run_classes SeededDamageTest ;;
+        soak) run_soak ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
         login) build && deploy/check-page --login ;;
