@@ -2,10 +2,12 @@ package io.drover.sim.bench;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmState;
+import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
@@ -18,9 +20,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
@@ -34,7 +42,8 @@ record IdleCost(
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final long MEMORY = 512L << 20;
-    private static final int CALLERS = 32;
+    private static final int BATCH = 100;
+    private static final int FAILED_BATCHES_MAX = 10;
 
     private record Row(String build, String role, ProcessHandle agent) {}
 
@@ -44,22 +53,40 @@ record IdleCost(
                 "%% of a core over %d s; ALL adds the watchdog process and the ZooKeeper server%n", time.toSeconds());
         out.printf("%5s  %-9s %-12s %7s %7s %7s %8s%n", "VMS", "BUILD", "ROLE", "PROBES", "AGENT", "ALL", "ALL MiB");
         for (int vms : sizes) {
-            List<Row> rows = new ArrayList<>();
-            for (Map.Entry<String, Path> build : builds.entrySet()) {
-                BenchCluster cluster = up(build.getValue(), Files.createTempDirectory(folder, ""), vms);
-                String coordinator = awaitVms(cluster, vms);
-                for (int host = 1; host <= hosts; host++) {
-                    String node = "node" + host;
-                    rows.add(new Row(
-                            build.getKey(),
-                            node.equals(coordinator) ? "coordinator" : "member",
-                            cluster.process(node)));
-                }
-            }
+            List<Row> rows = startAll(folder, vms);
             Waits.pass(time);
             watch(rows, vms);
             BenchProcesses.endAll(folder);
         }
+    }
+
+    /** Starts the builds together, because an older agent has more of its code compiled. */
+    private List<Row> startAll(Path folder, int vms) throws IOException, InterruptedException {
+        List<Callable<List<Row>>> starts = new ArrayList<>();
+        builds.forEach((build, program) ->
+                starts.add(() -> rowsOf(build, up(program, Files.createTempDirectory(folder, ""), vms), vms)));
+        ExecutorService starters = Executors.newCachedThreadPool();
+        try {
+            List<Row> rows = new ArrayList<>();
+            for (Future<List<Row>> started : starters.invokeAll(starts)) {
+                rows.addAll(started.get());
+            }
+            return rows;
+        } catch (ExecutionException e) {
+            throw new IOException("a cluster did not start: " + e.getCause(), e);
+        } finally {
+            starters.shutdownNow();
+        }
+    }
+
+    private List<Row> rowsOf(String build, BenchCluster cluster, int vms) throws IOException {
+        String coordinator = awaitVms(cluster, vms);
+        List<Row> rows = new ArrayList<>();
+        for (int host = 1; host <= hosts; host++) {
+            String node = "node" + host;
+            rows.add(new Row(build, node.equals(coordinator) ? "coordinator" : "member", cluster.process(node)));
+        }
+        return rows;
     }
 
     private BenchCluster up(Path program, Path folder, int vms) throws IOException, InterruptedException {
@@ -107,24 +134,47 @@ record IdleCost(
         for (int i = 0; i < total; i++) {
             control.ask(
                     "POST",
-                    "vm/create?vm=" + EmulatedHosts.spec(i).name() + "&mib=" + (MEMORY >> 20) + "&host=hv"
-                            + (i % hosts + 1));
+                    "vm/create?recovers=false&vm=" + EmulatedHosts.spec(i).name() + "&mib=" + (MEMORY >> 20)
+                            + "&host=hv" + (i % hosts + 1));
         }
-        // Each request waits for a report of the VM's host.
-        ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
+        ExecutorService callers = Executors.newFixedThreadPool(BATCH);
         try (Client client = cluster.client()) {
-            IntStream.range(0, total)
-                    .mapToObj(i -> CompletableFuture.runAsync(
-                            () -> client.add(
-                                    HypervBenchCluster.spec(
-                                            EmulatedHosts.spec(i), MEMORY, VmPriority.VM_PRIORITY_MEDIUM),
-                                    "node" + (i % hosts + 1)),
-                            callers))
-                    .toList()
-                    .forEach(CompletableFuture::join);
+            int failures = 0;
+            for (List<Integer> batch = missing(client, total); !batch.isEmpty(); batch = missing(client, total)) {
+                try {
+                    add(client, batch, callers);
+                } catch (CompletionException | StatusRuntimeException e) {
+                    // A host that is slow to report takes no VMs for a moment.
+                    if (++failures > FAILED_BATCHES_MAX) {
+                        throw e;
+                    }
+                    Waits.pass(LOOK);
+                }
+            }
         } finally {
             callers.shutdownNow();
         }
+    }
+
+    private static List<Integer> missing(Client client, int total) {
+        Set<String> added =
+                client.status().getVmsList().stream().map(VmStatus::getName).collect(Collectors.toSet());
+        return IntStream.range(0, total)
+                .filter(i -> !added.contains(EmulatedHosts.spec(i).name()))
+                .limit(BATCH)
+                .boxed()
+                .toList();
+    }
+
+    /** The requests share one survey of the hosts, and the wait for their reports. */
+    private void add(Client client, List<Integer> batch, ExecutorService callers) {
+        var unused = client.calls().discoverVms(DiscoverVmsRequest.getDefaultInstance());
+        List<CompletableFuture<Void>> answers = new ArrayList<>();
+        for (int i : batch) {
+            var vm = HypervBenchCluster.spec(EmulatedHosts.spec(i), MEMORY, VmPriority.VM_PRIORITY_MEDIUM);
+            answers.add(CompletableFuture.runAsync(() -> client.add(vm, "node" + (i % hosts + 1)), callers));
+        }
+        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)).join();
     }
 
     /** Waits until all VMs run, and returns the coordinator. */

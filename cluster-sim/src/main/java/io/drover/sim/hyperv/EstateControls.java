@@ -127,6 +127,9 @@ final class EstateControls {
                 .map(word -> ControlQuery.choice("fitting", word, Fitting.values()))
                 .toList();
         Vm vm = host.create(spec, version, fittings);
+        if (!query.flag("recovers").orElse(true)) {
+            new OtherHands(host, vm).disableRecovery();
+        }
         if (query.flag("on").orElse(true)) {
             host.startNow(vm);
         }

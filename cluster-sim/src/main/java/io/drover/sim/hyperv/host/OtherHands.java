@@ -56,6 +56,14 @@ public final class OtherHands {
         }
     }
 
+    /** Sets its recovery action to none, as Drover does for a protected VM. */
+    public void disableRecovery() {
+        synchronized (host.site().lock()) {
+            vm.settings.with("AutomaticRecoveryAction", RECOVER_NOTHING);
+            host.save(vm);
+        }
+    }
+
     /** Changes its name, as Rename-VM does. */
     public void rename(String name) {
         synchronized (host.site().lock()) {
