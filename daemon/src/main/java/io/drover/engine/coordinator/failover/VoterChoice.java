@@ -97,7 +97,7 @@ public final class VoterChoice {
         Optional<NodeId> candidate = candidate(view);
         if (candidate.isEmpty()) {
             return fewer(view);
-        } else if (size < wanted) {
+        } else if (size < wanted && !wouldDependOnNewVoter(view)) {
             return with(view, candidate.get());
         }
         return replacement(view, candidate.get());
@@ -178,7 +178,19 @@ public final class VoterChoice {
         return Math.min(MOST, wishing);
     }
 
-    /** In a full set, replaces a dead member with a live node, or a stand-in with a configured voter. */
+    /**
+     * Returns whether dead members would make every lease depend on an added voter. That one grants a slow host its longer
+     * lease only after a write to its disk, so they are removed first.
+     */
+    private static boolean wouldDependOnNewVoter(ClusterView view) {
+        int size = view.voters().members().size();
+        long dead = view.voters().members().stream()
+                .filter(node -> isDead(node, view))
+                .count();
+        return dead > 0 && size - dead <= (size + 1) / 2;
+    }
+
+    /** Replaces a dead member with a live node, or a stand-in with a configured voter. */
     private static Optional<Voters.Change> replacement(ClusterView view, NodeId candidate) {
         Optional<NodeId> dead = member(view, node -> isDead(node, view));
         if (dead.isPresent()) {
