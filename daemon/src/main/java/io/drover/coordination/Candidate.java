@@ -20,8 +20,18 @@ import java.util.Optional;
  *     a folder that predates identities
  * @param isRenamed whether the configuration and the data folder give different names. Such an agent continues with its
  *     node's existing state and creates no new node
+ * @param released the fenced incarnation that is known to have lost its highly available VMs; 0 if none
  */
-public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed) {
+public record Candidate(
+        NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed, long released) {
+    /** Creates a candidate that knows nothing about the VMs of another host with its name. */
+    public Candidate(NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed) {
+        this(first, isSameRun, replaces, isRenamed, 0);
+    }
+
+    public Candidate withReleased(long incarnation) {
+        return new Candidate(first, isSameRun, replaces, isRenamed, incarnation);
+    }
 
     /** Returns a candidate that replaces any earlier agent with the same folder. */
     public static Candidate of(NodeRecord first) {
@@ -77,7 +87,8 @@ public record Candidate(NodeRecord first, boolean isSameRun, Optional<String> re
         }
         boolean isFree = stored.isEmpty()
                 || record.incarnation() == 0
-                || record.fencing() == FencingState.FENCED
+                || (record.fencing() == FencingState.FENCED
+                        && (record.proof().isOff() || record.incarnation() == released))
                 || record.fencing() == FencingState.LEFT;
         if (!isFree && !hasReplaced && !isOwn(last)) {
             return new Entry.Refused(Refusal.OTHER_MAY_BE_ALIVE, last.grpcAddress(), last.folder());

@@ -24,7 +24,8 @@ final class JoinProblems {
                 RequestError.of(
                         ErrorKind.REFUSED,
                         what,
-                        "another host had that name last" + place + ", and that host is not fenced yet",
+                        "another host had that name last" + place
+                                + ", and that host is not fenced yet, or still owns VMs",
                         "wait: the cluster fences that host automatically ('drover node show " + self.id() + "')",
                         "drover node confirm-dead " + self.id() + " --reason TEXT, if that host is permanently off",
                         "otherwise, give this host a name of its own",

@@ -119,7 +119,10 @@ final class Joining {
         }
         Membership.Listener superseded = why -> loop.execute(() -> superseded(why));
         loop.when(
-                ports.coordination().membership().join(self.candidate(incarnation), self::announcement, superseded),
+                NameTakeover.join(
+                        ports.coordination().records(),
+                        self.candidate(incarnation),
+                        candidate -> ports.coordination().membership().join(candidate, self::announcement, superseded)),
                 (record, failure) -> {
                     if (isStopped) {
                         return;

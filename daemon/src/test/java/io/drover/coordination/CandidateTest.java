@@ -104,10 +104,13 @@ class CandidateTest {
                 .isEqualTo(refused(Refusal.OTHER_MAY_BE_ALIVE, FIRST));
         assertThat(second.enter(Optional.of(first.withFencing(FencingState.FENCING, "")), Optional.empty(), HIGHEST))
                 .isEqualTo(refused(Refusal.OTHER_MAY_BE_ALIVE, FIRST));
-        assertJoins(
-                second.enter(Optional.of(first.withFencing(FencingState.FENCED, "off")), Optional.empty(), HIGHEST),
-                OTHER_HOST,
-                2);
+        Optional<NodeRecord> fenced = Optional.of(first.withFencing(FencingState.FENCED, "its lease has expired"));
+        assertThat(second.enter(fenced, Optional.empty(), HIGHEST))
+                .isEqualTo(refused(Refusal.OTHER_MAY_BE_ALIVE, FIRST));
+        assertJoins(second.withReleased(1).enter(fenced, Optional.empty(), HIGHEST), OTHER_HOST, 2);
+        Optional<NodeRecord> off = fenced.map(
+                node -> NodeRecordBuilder.builder(node).confirmedOff(1).build());
+        assertJoins(second.enter(off, Optional.empty(), HIGHEST), OTHER_HOST, 2);
     }
 
     @Test

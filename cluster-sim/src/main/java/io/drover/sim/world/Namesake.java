@@ -3,6 +3,7 @@ package io.drover.sim.world;
 import io.drover.coordination.Candidate;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
+import io.drover.node.NameTakeover;
 import java.util.Optional;
 
 /**
@@ -34,8 +35,10 @@ public final class Namesake {
     }
 
     private void tryToJoin(int attempt) {
-        var unused = membership
-                .join(new Candidate(first, false, Optional.empty(), false), this::announcement, why -> {})
+        var unused = NameTakeover.join(
+                        client,
+                        new Candidate(first, false, Optional.empty(), false),
+                        candidate -> membership.join(candidate, this::announcement, why -> {}))
                 .whenComplete((joined, refusal) -> {
                     String of = "the second " + first.id() + ", on " + host.id() + ", ";
                     if (refusal == null) {
