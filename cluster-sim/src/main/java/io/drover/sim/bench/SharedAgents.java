@@ -18,12 +18,13 @@ public final class SharedAgents {
 
     /** Takes the agents' configuration files, and runs until it is killed. */
     public static void main(String[] files) throws IOException {
+        // Each agent adopts this process as its guard, and so starts no other. It ends with this JVM.
+        Process placeholder = new ProcessBuilder("cat").start();
         for (String file : files) {
             Path config = Path.of(file);
             Services.LocalAgent agent = AgentProcess.describe(config);
             Path folder = Files.createDirectories(GuardProcess.folder(agent.dataDirectory()));
-            // The agent adopts this process as its guard, and so starts no other.
-            new ProcessMark(folder.resolve("server.pid")).write(ProcessHandle.current());
+            new ProcessMark(folder.resolve("server.pid")).write(placeholder.toHandle());
 
             new Thread(() -> System.exit(AgentProcess.agent(config)), "agent").start();
             Waits.until(
