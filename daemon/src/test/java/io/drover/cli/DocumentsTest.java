@@ -195,15 +195,17 @@ class DocumentsTest {
 
                 ## Limits
 
-                | What | At most |
-                |---|---|
-                | nodes | %,d |
-                | VMs | %,d |
-                | VMs on one node | %,d |
-                | rules | %,d |
-                | VM names in all rules | %,d |
-                | finished operations kept | %,d |
-                | their steps | %,d |
+                Real agents have not run at these limits. See [large clusters](../benchmarks.md#large-clusters).
+
+                | What | At most | Tested with |
+                |---|---|---|
+                | nodes | %,d | records on a real ZooKeeper server; agents only in the simulator |
+                | VMs | %,d | unit tests of admission, paging and message size; the simulator |
+                | VMs on one node | %,d | a unit test; the simulator fails over 1,000 |
+                | rules | %,d | a unit test of admission |
+                | VM names in all rules | %,d | a unit test of admission |
+                | finished operations kept | %,d | a unit test |
+                | their steps | %,d | a unit test |
                 """,
                 Limits.NODES,
                 Limits.VMS,
