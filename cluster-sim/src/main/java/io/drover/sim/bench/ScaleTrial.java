@@ -122,6 +122,8 @@ final class ScaleTrial {
                                     .setName(vms.get(number))
                                     .setMemory(128L << 20)
                                     .setCpus(1)
+                                    // Without it, each addition would search all hosts for the VM.
+                                    .setBootImage("/guest.img")
                                     .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
                                     .setLiveMigratable(true)
                                     .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
