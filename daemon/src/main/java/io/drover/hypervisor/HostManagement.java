@@ -53,9 +53,9 @@ public interface HostManagement {
     DefinitionImport.Result copyDefinition(DefinitionImport request);
 
     /** Does the file work that precedes the import of the copy on record, so that the start finds it done. */
-void prepareImport(VmSpec vm);
+    void prepareImport(VmSpec vm);
 
-/** Returns the definition on record or, if that is gone or replaced, the one to start the VM from. Only reads. */
+    /** Returns the definition on record or, if that is gone or replaced, the one to start the VM from. Only reads. */
     DefinitionImport.Result locate(VmSpec vm);
 
     /**

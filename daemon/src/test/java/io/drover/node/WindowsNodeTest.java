@@ -66,9 +66,12 @@ class WindowsNodeTest {
             throw new AssertionError();
         }
 
-        @Override public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) { throw new AssertionError(); }
+        @Override
+        public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) {
+            throw new AssertionError();
+        }
 
-@Override
+        @Override
         public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             throw new AssertionError();
         }

@@ -14,7 +14,6 @@ import io.drover.proto.v1.VmState;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.VmTemplate;
-import io.drover.sim.lab.LabCluster;
 import io.drover.sim.lab.Waits;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -11,6 +11,7 @@ import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.function.IntSupplier;
 
 /** Runs many agents and their guards as threads of one process, because one machine cannot warm up a JVM for each. */
 public final class SharedAgents {
@@ -26,14 +27,21 @@ public final class SharedAgents {
             Path folder = Files.createDirectories(GuardProcess.folder(agent.dataDirectory()));
             new ProcessMark(folder.resolve("server.pid")).write(placeholder.toHandle());
 
-            new Thread(() -> System.exit(AgentProcess.agent(config)), "agent").start();
+            start("the agent of " + config, () -> AgentProcess.agent(config));
             Waits.until(
                     "the agent of " + config + " listens",
                     Duration.ofMillis(50),
                     Duration.ofMinutes(2),
                     () -> listens(URI.create("//" + agent.address())));
-            new Thread(() -> System.exit(AgentProcess.guard(config)), "guard").start();
+            start("the guard of " + config, () -> AgentProcess.guard(config));
         }
+    }
+
+    private static void start(String name, IntSupplier service) {
+        Runnable untilItFails = () -> {
+            throw new IllegalStateException(name + " has ended with code " + service.getAsInt());
+        };
+        new Thread(untilItFails, name).start();
     }
 
     private static boolean listens(URI address) {

@@ -75,9 +75,11 @@ final class AgentFailovers {
                 machine.agent(), then(done, () -> run(vm, work, requesting, result.andThen(succeed(done)))));
     }
 
-    void prepareImport(VmSpec vm, Done done) { perform(vm, task -> task.files().prepareImport(task.vm(), CopyMonitor.FORBID), done); }
+    void prepareImport(VmSpec vm, Done done) {
+        perform(vm, task -> task.files().prepareImport(task.vm(), CopyMonitor.FORBID), done);
+    }
 
-void locate(VmSpec vm, Consumer<DefinitionImport.Result> result, Done done) {
+    void locate(VmSpec vm, Consumer<DefinitionImport.Result> result, Done done) {
         run(vm, task -> task.files().locate(task.vm()), done, result.andThen(succeed(done)));
     }
 

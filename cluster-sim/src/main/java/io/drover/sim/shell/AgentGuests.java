@@ -250,9 +250,12 @@ final class AgentGuests implements Guests, GuestMoves {
                     .thenCompose(done -> result);
         }
 
-        @Override public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) { return call(permit, (at, done) -> failovers.prepareImport(vm, done)); }
+        @Override
+        public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) {
+            return call(permit, (at, done) -> failovers.prepareImport(vm, done));
+        }
 
-@Override
+        @Override
         public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             CompletableFuture<DefinitionImport.Result> result = new CompletableFuture<>();
             return call(done -> failovers.locate(vm, result::complete, done)).thenCompose(done -> result);

@@ -86,26 +86,36 @@ final class HypervCluster implements AutoCloseable {
 
     /** Starts the cluster, with further options of {@code drover local up}. */
     void up(int vms, String... more) throws IOException {
-try { Command.Result up = droverProcess(upArguments(vms, more)); assertThat(up.code()).as(up.all()).isZero(); } finally {
-// A command that was killed for taking too long has left its processes running.
-rememberProcesses(); } }
+        try {
+            Command.Result up = droverProcess(upArguments(vms, more));
+            assertThat(up.code()).as(up.all()).isZero();
+        } finally {
+            // A command that was killed for taking too long has left its processes running.
+            rememberProcesses();
+        }
+    }
 
-/**
- * Lets {@code drover local up} configure three nodes and start their hosts, but kills it and its agents before they
- * form a cluster. From then on, {@link #startAgent} uses the built jar and the shipped launcher, with its JVM flags.
- */
-void install(String... more) throws IOException {
-try (Command up = start(upArguments(0, more))) {
-await().atMost(LIMIT).untilAsserted(() -> assertThat(up.errSoFar()).contains("node3: agent started"));
-} finally { rememberProcesses(); }
-for (String node : NODES) { killAgent(node); }
-environment.put("DROVER_CLIENT_CONFIG", directory.resolve("cluster.yaml").toString());
-usesLauncher = true;
-// Ctrl-C does not reach other sessions.
-Runtime.getRuntime().addShutdownHook(new Thread(this::close));
-}
+    /**
+     * Lets {@code drover local up} configure three nodes and start their hosts, but kills it and its agents before they
+     * form a cluster. From then on, {@link #startAgent} uses the built jar and the shipped launcher, with its JVM flags.
+     */
+    void install(String... more) throws IOException {
+        try (Command up = start(upArguments(0, more))) {
+            await().atMost(LIMIT).untilAsserted(() -> assertThat(up.errSoFar()).contains("node3: agent started"));
+        } finally {
+            rememberProcesses();
+        }
+        for (String node : NODES) {
+            killAgent(node);
+        }
+        environment.put(
+                "DROVER_CLIENT_CONFIG", directory.resolve("cluster.yaml").toString());
+        usesLauncher = true;
+        // Ctrl-C does not reach other sessions.
+        Runtime.getRuntime().addShutdownHook(new Thread(this::close));
+    }
 
-private String[] upArguments(int vms, String... more) {
+    private String[] upArguments(int vms, String... more) {
         String hosts = List.of(more).contains("--witness") ? "2" : "3";
         List<String> arguments = new ArrayList<>(List.of("local", "up", "--vms", Integer.toString(vms)));
         if (!List.of(more).contains("--nodes")) {
@@ -114,10 +124,13 @@ private String[] upArguments(int vms, String... more) {
         arguments.addAll(List.of("--hypervisor", "hyperv-emulated", "--base-port", "0"));
         arguments.addAll(List.of("--directory", directory.toString()));
         arguments.addAll(List.of(more));
-        return arguments.toArray(String[]::new); }
+        return arguments.toArray(String[]::new);
+    }
 
-private void rememberProcesses() throws IOException {
-if (!Files.isDirectory(directory)) { return; }
+    private void rememberProcesses() throws IOException {
+        if (!Files.isDirectory(directory)) {
+            return;
+        }
         try (DirectoryStream<Path> files = Files.newDirectoryStream(directory, "*.{pid,children}")) {
             for (Path file : files) {
                 started.addAll(processesIn(file));
@@ -233,10 +246,8 @@ if (!Files.isDirectory(directory)) { return; }
         started.add(agent(node));
     }
 
-    
-
     /** Linux shares the processors evenly between sessions, so a host that boots does not starve the others. */
-private ProcessBuilder launcher(List<String> arguments) {
+    private ProcessBuilder launcher(List<String> arguments) {
         ProcessBuilder builder = new ProcessBuilder("setsid", "../deploy/bin/drover");
         builder.command().addAll(arguments);
         builder.environment().putAll(environment);
@@ -396,9 +407,13 @@ private ProcessBuilder launcher(List<String> arguments) {
     }
 
     /** Waits until assertions hold, and fails with what the cluster says of itself. */
-    void until(ThrowingRunnable assertions) { until(LIMIT, assertions); }
+    void until(ThrowingRunnable assertions) {
+        until(LIMIT, assertions);
+    }
 
-void until(Duration limit, ThrowingRunnable assertions) { try { await().atMost(limit)
+    void until(Duration limit, ThrowingRunnable assertions) {
+        try {
+            await().atMost(limit)
                     .pollDelay(Duration.ZERO)
                     .pollInterval(Duration.ofMillis(500))
                     .untilAsserted(assertions);

@@ -1,11 +1,11 @@
 package io.drover.sim.lab;
 
-import io.drover.platform.supervision.Supervisor;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.drover.hyperv.wsman.Kdc;
+import io.drover.platform.supervision.Supervisor;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.samba.SambaAssumptions;
 import java.io.IOException;
@@ -36,13 +36,13 @@ record SoakCluster(HypervCluster cluster, Kdc kdc, Map<String, SwitchedHost> hos
     private static final long SHARE_MIB = 4096;
 
     /** Allows for a slow boot, and for health checks that recover only after some time. */
-private static final Duration RECOVERY = Duration.ofMinutes(5);
+    private static final Duration RECOVERY = Duration.ofMinutes(5);
 
-static SoakCluster start(Clusters clusters) throws IOException, InterruptedException {
+    static SoakCluster start(Clusters clusters) throws IOException, InterruptedException {
         SambaAssumptions.assumeSamba();
         LabDomain domain = LabDomain.start(clusters, TICKETS);
         HypervCluster cluster = clusters.configureOnSamba(false, SHARE_MIB, domain.environment());
-        cluster.install( "--tls");
+        cluster.install("--tls");
         Map<String, SwitchedHost> hosts = new TreeMap<>();
         for (String node : HypervCluster.NODES) {
             hosts.put(
@@ -61,10 +61,11 @@ static SoakCluster start(Clusters clusters) throws IOException, InterruptedExcep
                 .map(SwitchedHost::fencingEntry)
                 .collect(Collectors.joining("", "fencing:\n  nodes:\n", ""));
         for (String node : HypervCluster.NODES) {
-            
+
             Files.writeString(
                     cluster.configOf(node), fencing + host(node).maintenanceSection(), StandardOpenOption.APPEND);
-        cluster.startAgent(node); }
+            cluster.startAgent(node);
+        }
         until(() -> cluster.succeeds("status"));
     }
 
@@ -89,7 +90,8 @@ static SoakCluster start(Clusters clusters) throws IOException, InterruptedExcep
 
     /** Waits until assertions hold. Meanwhile hosts boot, and do what the cluster asks of them. */
     void until(ThrowingRunnable assertions) {
-        cluster.until(RECOVERY, () -> { for (SwitchedHost host : hosts.values()) {
+        cluster.until(RECOVERY, () -> {
+            for (SwitchedHost host : hosts.values()) {
                 host.advance();
             }
             assertions.run();
@@ -105,7 +107,8 @@ static SoakCluster start(Clusters clusters) throws IOException, InterruptedExcep
                     cluster.succeeds(
                             "node", "clear-quarantine", node.path("name").asText(), "--yes");
                 }
-                assertThat(node.path("state").asText()).isEqualTo("Up"); assertWatchdogHasLoaded(node.path("name").asText());
+                assertThat(node.path("state").asText()).isEqualTo("Up");
+                assertWatchdogHasLoaded(node.path("name").asText());
             }
             assertThat(cluster.report("states"))
                     .as("registrations")
@@ -117,12 +120,12 @@ static SoakCluster start(Clusters clusters) throws IOException, InterruptedExcep
         });
     }
 
-/** On a slow machine, a watchdog process that is still loading its code is too late to renew a lease. */
-private void assertWatchdogHasLoaded(String node) throws IOException {
-String log = Files.readString(cluster.dataFolder(node).resolve("guard").resolve(Supervisor.LOG_NAME));
-// Java prints the variable at each start.
-assertThat(log.substring(log.lastIndexOf("JAVA_TOOL_OPTIONS") + 1)).contains("watches the guests");
-}
+    /** On a slow machine, a watchdog process that is still loading its code is too late to renew a lease. */
+    private void assertWatchdogHasLoaded(String node) throws IOException {
+        String log = Files.readString(cluster.dataFolder(node).resolve("guard").resolve(Supervisor.LOG_NAME));
+        // Java prints the variable at each start.
+        assertThat(log.substring(log.lastIndexOf("JAVA_TOOL_OPTIONS") + 1)).contains("watches the guests");
+    }
 
     JsonNode status() throws IOException {
         return new ObjectMapper().readTree(cluster.tryRun("status -o json").out());

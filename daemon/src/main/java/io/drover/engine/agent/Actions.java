@@ -42,7 +42,7 @@ final class Actions {
             case COPY_DEFINITION ->
                 vm.ownership().requestedImport = call.definitionImport().orElseThrow();
             case PREPARE_IMPORT -> vm.ownership().isPreparationTried = true;
-default -> {}
+            default -> {}
         }
         long id = core.nextId();
         if (!call.isBackground()) {

@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import java.util.Optional;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.FeatureLevel;
@@ -10,6 +9,7 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.VmRecord;
+import java.util.Optional;
 
 /**
  * The new owner's side of a failover: it copies the VM configuration, records the copy, and only then imports it.
@@ -48,12 +48,17 @@ final class DefinitionImports {
     }
 
     /** Returns the file work that a VM whose start is due can do before it has a slot. */
-Optional<Duty> whileQueued(TrackedVm vm, VmRecord record) {
- boolean importsCopy = vm.guest() == null && DefinitionPath.of(record.spec().definition()).filter(DefinitionPath::isCopy).isPresent();
- return importsCopy && !vm.ownership().isPreparationTried ? Optional.of(GuestCall.of(GuestCall.Kind.PREPARE_IMPORT)) : Optional.empty();
-}
+    Optional<Duty> whileQueued(TrackedVm vm, VmRecord record) {
+        boolean importsCopy = vm.guest() == null
+                && DefinitionPath.of(record.spec().definition())
+                        .filter(DefinitionPath::isCopy)
+                        .isPresent();
+        return importsCopy && !vm.ownership().isPreparationTried
+                ? Optional.of(GuestCall.of(GuestCall.Kind.PREPARE_IMPORT))
+                : Optional.empty();
+    }
 
-/** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
+    /** Returns whether a VM has lost its host, and needs its files prepared before it can start here. */
     boolean isNeededAfterFailover(TrackedVm vm, VmRecord record) {
         return vm.guest() == null && isCopied(record.spec().definition()) && record.isFailedOver();
     }

@@ -72,8 +72,8 @@ public record GuestCall(
 
         /** Copies the definition of a VM that is not registered here, as the first step of its start. */
         COPY_DEFINITION(LEASE, "", "could not be started"),
-/** Makes the copy on record ready for its import while the VM waits for a start slot. The start checks it again. */
-PREPARE_IMPORT(LEASE, "", "could not be started"),
+        /** Makes the copy on record ready for its import while the VM waits for a start slot. The start checks it again. */
+        PREPARE_IMPORT(LEASE, "", "could not be started"),
         /** Removes this host's registration of an earlier definition, if that is safe. */
         RETIRE(LEASE_AND_SECOND_READ, "", "keeps a stale registration"),
         /** The same for a VM that no other host starts, although it may never have run from its new definition. */

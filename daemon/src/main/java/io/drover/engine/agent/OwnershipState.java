@@ -24,8 +24,8 @@ final class OwnershipState {
     @Nullable
     DefinitionCopy copy;
 
-/** The copy has had its one {@link GuestCall.Kind#PREPARE_IMPORT}. */
-boolean isPreparationTried;
+    /** The copy has had its one {@link GuestCall.Kind#PREPARE_IMPORT}. */
+    boolean isPreparationTried;
 
     final ClosingAttempts closing = new ClosingAttempts();
 

@@ -66,7 +66,9 @@ final class StartQueue {
     }
 
     /** Returns whether a VM in a slot is being imported. Work that can wait then leaves the host and the share to it. */
-boolean isImporting() { return starting.keySet().stream().anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy != null); }
+    boolean isImporting() {
+        return starting.keySet().stream().anyMatch(vm -> isInStartCall(vm) && vm.ownership().copy != null);
+    }
 
     /** Returns whether a VM's start keeps the start order. Only the coordinator knows, so it may have to be asked. */
     boolean isInOrder(TrackedVm vm, VmSpec spec) {

@@ -93,11 +93,11 @@ final class Surveys {
         });
     }
 
-    /** Returns a guest's definition if it is current. 
- *
- * @param mayHurry whether the next survey comes sooner if it is not. One after a batch of starts serves them all
- */
-Optional<HostedVm> of(TrackedVm vm, boolean mayHurry) {
+    /** Returns a guest's definition if it is current.
+     *
+     * @param mayHurry whether the next survey comes sooner if it is not. One after a batch of starts serves them all
+     */
+    Optional<HostedVm> of(TrackedVm vm, boolean mayHurry) {
         if (vm.pollFreshness.trustsSurvey(answered)) {
             return Optional.ofNullable(vm.definition)
                     .filter(found -> vm.guest() != null

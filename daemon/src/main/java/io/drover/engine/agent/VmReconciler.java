@@ -160,7 +160,8 @@ final class VmReconciler {
                         !isStart(due) || starts.isInOrder(vm, seen.record().spec()))
                 .filter(due -> !isStart(due) || closing.mayOpen(vm, seen.record()))
                 .map(due -> isStart(due) ? imports.before(due, vm, seen.record()) : due)
-                .flatMap(due -> isStart(due) && starts.isNext(vm) ? imports.whileQueued(vm, seen.record()) : Optional.of(due))
+                .flatMap(due ->
+                        isStart(due) && starts.isNext(vm) ? imports.whileQueued(vm, seen.record()) : Optional.of(due))
                 .ifPresent(due -> {
                     if (isStart(due)) {
                         vm.warmUp.starts();

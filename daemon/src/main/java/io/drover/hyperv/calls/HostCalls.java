@@ -1,6 +1,5 @@
 package io.drover.hyperv.calls;
 
-import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimClass;
 import io.drover.hyperv.wsman.CimException;
@@ -11,6 +10,7 @@ import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.CimResult;
 import io.drover.hyperv.wsman.CimSession;
+import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.HypervisorException.Kind;
 import java.time.Duration;
@@ -44,9 +44,9 @@ public final class HostCalls {
     public static final Duration SILENCE = Duration.ofSeconds(30);
 
     /** How the VirtualSystemType of every kind of checkpoint begins. */
-public static final String CHECKPOINT = "Microsoft:Hyper-V:Snapshot:";
+    public static final String CHECKPOINT = "Microsoft:Hyper-V:Snapshot:";
 
-public static final long DONE = 0;
+    public static final long DONE = 0;
     public static final long JOB_STARTED = 4096;
 
     /** Keys that identify an instance within its class. */
@@ -187,15 +187,18 @@ public static final long DONE = 0;
     }
 
     /** Returns the settings of each checkpoint of a real or planned VM. */
-public List<CimInstance> checkpoints(String guid) {
- return list("the checkpoints of a VM", ownedBy("Msvm_VirtualSystemSettingData", guid)).stream()
-  .filter(each -> each.text("VirtualSystemType").orElse("").startsWith(CHECKPOINT)).toList();
-}
+    public List<CimInstance> checkpoints(String guid) {
+        return list("the checkpoints of a VM", ownedBy("Msvm_VirtualSystemSettingData", guid)).stream()
+                .filter(each -> each.text("VirtualSystemType").orElse("").startsWith(CHECKPOINT))
+                .toList();
+    }
 
-/** Returns the query for the objects of a class that name a VM as their owner. */
-public static CimQuery ownedBy(String type, String guid) { return CimQuery.where(type(type), "VirtualSystemIdentifier", guid); }
+    /** Returns the query for the objects of a class that name a VM as their owner. */
+    public static CimQuery ownedBy(String type, String guid) {
+        return CimQuery.where(type(type), "VirtualSystemIdentifier", guid);
+    }
 
-/** Returns the query of {@link #settings}. */
+    /** Returns the query of {@link #settings}. */
     public static CimQuery settingsQuery(String type, String guid) {
         return CimQuery.of(
                 CimNamespace.VIRTUALIZATION,
@@ -259,17 +262,34 @@ public static CimQuery ownedBy(String type, String guid) { return CimQuery.where
     }
 
     /** Like {@link #run}, for a kind of job that comes many times in a row. */
-public void run(String what, CimInvocation invocation, Duration within, JobPace pace) { var unused = end(what, call(what, invocation), within, pace); }
+    public void run(String what, CimInvocation invocation, Duration within, JobPace pace) {
+        var unused = end(what, call(what, invocation), within, pace);
+    }
 
-/** Changes the settings of a VM's devices, and fails as {@link #run} does. */
-public void modifyResources(String what, List<InstanceText> changes, Duration within) {
- run(what, CimInvocation.of(management(), "ModifyResourceSettings").instances("ResourceSettings", changes).build(), within);
-}
+    /** Changes the settings of a VM's devices, and fails as {@link #run} does. */
+    public void modifyResources(String what, List<InstanceText> changes, Duration within) {
+        run(
+                what,
+                CimInvocation.of(management(), "ModifyResourceSettings")
+                        .instances("ResourceSettings", changes)
+                        .build(),
+                within);
+    }
 
-/** Like {@link #run}, for a method that has already returned. */
-public JobEnd end(String what, CimResult result, Duration within) { return end(what, result, within, new JobPace()); }
+    /** Like {@link #run}, for a method that has already returned. */
+    public JobEnd end(String what, CimResult result, Duration within) {
+        return end(what, result, within, new JobPace());
+    }
 
-private JobEnd end(String what, CimResult result, Duration within, JobPace pace) { if (result.returnValue() == DONE) { return new JobEnd(true, List::of); } if (result.returnValue() != JOB_STARTED) { throw ErrorCodes.exception(what, result); } return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within, pace); }
+    private JobEnd end(String what, CimResult result, Duration within, JobPace pace) {
+        if (result.returnValue() == DONE) {
+            return new JobEnd(true, List::of);
+        }
+        if (result.returnValue() != JOB_STARTED) {
+            throw ErrorCodes.exception(what, result);
+        }
+        return await(what, result.reference("Job").orElseThrow(() -> noJob(what)), within, pace);
+    }
 
     private static HypervisorException noJob(String what) {
         return ErrorCodes.exception(
@@ -291,7 +311,8 @@ private JobEnd end(String what, CimResult result, Duration within, JobPace pace)
     private JobEnd await(String what, CimReference job, Duration within, JobPace pace) {
         long begun = System.nanoTime();
         long end = begun + within.toNanos();
-        int percent = 0; LockSupport.parkNanos(pace.firstWait().toNanos());
+        int percent = 0;
+        LockSupport.parkNanos(pace.firstWait().toNanos());
         while (true) {
             long asked = System.nanoTime();
             JobView view = poll(job);
@@ -299,7 +320,11 @@ private JobEnd end(String what, CimResult result, Duration within, JobPace pace)
                 case GONE -> {
                     return new JobEnd(false, List::of);
                 }
-                case SUCCEEDED -> { pace.succeeded(view.elapsed(), Duration.ofNanos(asked - begun), Duration.ofNanos(System.nanoTime() - asked));
+                case SUCCEEDED -> {
+                    pace.succeeded(
+                            view.elapsed(),
+                            Duration.ofNanos(asked - begun),
+                            Duration.ofNanos(System.nanoTime() - asked));
                     return new JobEnd(true, () -> errors(job));
                 }
                 case FAILED -> {

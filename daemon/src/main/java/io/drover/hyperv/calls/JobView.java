@@ -1,9 +1,9 @@
 package io.drover.hyperv.calls;
 
-import io.drover.hyperv.wsman.CimException;
-import java.time.Duration;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
+import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 
@@ -18,7 +18,13 @@ import java.util.Set;
  * @param elapsed how long it has run; zero if the host does not say
  */
 public record JobView(
-        Stage stage, int percent, boolean isCancellable, boolean hasWarnings, int errorCode, String error, Duration elapsed) {
+        Stage stage,
+        int percent,
+        boolean isCancellable,
+        boolean hasWarnings,
+        int errorCode,
+        String error,
+        Duration elapsed) {
     static final JobView GONE = new JobView(Stage.GONE, 0, false, false, 0, "", Duration.ZERO);
 
     private static final int COMPLETED = 7;
@@ -44,12 +50,18 @@ public record JobView(
                 job.bool("Cancellable").orElse(true),
                 state == COMPLETED_WITH_WARNINGS,
                 errorCode,
-                job.text("ErrorDescription").orElse(""), elapsed(job)); }
+                job.text("ErrorDescription").orElse(""),
+                elapsed(job));
+    }
 
-private static Duration elapsed(CimInstance job) {
-try { return job.interval("ElapsedTime").orElse(Duration.ZERO); } catch (CimException e) {
-// It only saves polls, so an unreadable value must not fail the job.
-return Duration.ZERO; } }
+    private static Duration elapsed(CimInstance job) {
+        try {
+            return job.interval("ElapsedTime").orElse(Duration.ZERO);
+        } catch (CimException e) {
+            // It only saves polls, so an unreadable value must not fail the job.
+            return Duration.ZERO;
+        }
+    }
 
     /** Success needs both a completed state and no error code; hosts have been seen to give only one. */
     static Stage stage(int jobState, int errorCode) {

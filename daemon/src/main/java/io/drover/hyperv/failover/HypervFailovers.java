@@ -1,14 +1,12 @@
 package io.drover.hyperv.failover;
 
-import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.files.CopyMonitor;
 import io.drover.hyperv.guests.ExpectedRegistrations;
 import io.drover.hyperv.guests.Registration;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
-import io.drover.hyperv.wsman.CimNamespace;
-import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hypervisor.Announcer;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
@@ -77,9 +75,13 @@ public final class HypervFailovers {
     }
 
     public void prepareImport(VmSpec vm) {
-expected.orElseImport(vm.id(), () -> registration.hasPlanned(vm.id(), vm.hypervisorId()), () -> files.prepareImport(vm, CopyMonitor.FORBID)); }
+        expected.orElseImport(
+                vm.id(),
+                () -> registration.hasPlanned(vm.id(), vm.hypervisorId()),
+                () -> files.prepareImport(vm, CopyMonitor.FORBID));
+    }
 
-public DefinitionImport.Result locate(VmSpec vm) {
+    public DefinitionImport.Result locate(VmSpec vm) {
         return files.locate(vm);
     }
 
@@ -123,8 +125,10 @@ public DefinitionImport.Result locate(VmSpec vm) {
         if (checkpointsAtFailover.isEmpty()) {
             return;
         }
-        for (CimInstance checkpoint : calls.checkpoints(guidOf(vm))) { if (checkpoint.requiredText("VirtualSystemType").equals(OF_BACKUP) && checkpointsAtFailover.stream()
-                    .anyMatch(checkpoint.text("ConfigurationID").orElse("")::equalsIgnoreCase)) {
+        for (CimInstance checkpoint : calls.checkpoints(guidOf(vm))) {
+            if (checkpoint.requiredText("VirtualSystemType").equals(OF_BACKUP)
+                    && checkpointsAtFailover.stream()
+                            .anyMatch(checkpoint.text("ConfigurationID").orElse("")::equalsIgnoreCase)) {
                 String name = checkpoint.text("ElementName").orElse("");
                 acts.aboutTo("its checkpoint '" + name + "' is merged", Grounds.BACKUP_BROKEN_OFF);
                 calls.run(

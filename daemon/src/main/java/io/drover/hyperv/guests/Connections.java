@@ -1,13 +1,12 @@
 package io.drover.hyperv.guests;
 
-import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.calls.ReadAhead;
+import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.wsman.CimInstance;
-import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import io.drover.hyperv.wsman.InstanceText;
@@ -34,7 +33,9 @@ public final class Connections {
     public static final String CONNECTION = "Msvm_EthernetPortAllocationSettingData";
 
     private final HostCalls calls;
-    private final Map<String, String> switches; private final Supplier<Map<String, CimReference>> recentSwitches = new SharedRead<>(this::switchesHere, System::nanoTime);
+    private final Map<String, String> switches;
+    private final Supplier<Map<String, CimReference>> recentSwitches =
+            new SharedRead<>(this::switchesHere, System::nanoTime);
 
     /**
      * Creates the connections for one host.
@@ -140,13 +141,16 @@ public final class Connections {
     Runnable mending(VmId vm, String guid) {
         Supplier<Map<String, CimReference>> known = ReadAhead.of(recentSwitches);
         Supplier<List<CimInstance>> connections = ReadAhead.of(() -> connected(guid));
-        return () -> reconnect(vm, guid, switchesFor(connections.get(), known.get()), connections.get()); }
+        return () -> reconnect(vm, guid, switchesFor(connections.get(), known.get()), connections.get());
+    }
 
-/** Only a new listing shows that a switch is missing, because somebody may just have added it. */
-private Map<String, CimReference> switchesFor(List<CimInstance> connections, Map<String, CimReference> recent) {
- boolean lacksOne = connections.stream().anyMatch(each -> isLoose(each, recent) && substitute(each, recent).isEmpty());
- return lacksOne ? switchesHere() : recent;
-}
+    /** Only a new listing shows that a switch is missing, because somebody may just have added it. */
+    private Map<String, CimReference> switchesFor(List<CimInstance> connections, Map<String, CimReference> recent) {
+        boolean lacksOne = connections.stream()
+                .anyMatch(each ->
+                        isLoose(each, recent) && substitute(each, recent).isEmpty());
+        return lacksOne ? switchesHere() : recent;
+    }
 
     private void reconnect(VmId vm, String guid, Map<String, CimReference> known, List<CimInstance> connections) {
         Map<String, CimReference> mended = new TreeMap<>();
@@ -200,7 +204,13 @@ private Map<String, CimReference> switchesFor(List<CimInstance> connections, Map
     /** Writes connections and reads them back, because hosts have been seen to accept a setting and drop it. */
     private void connect(VmId vm, String guid, Map<String, CimReference> wanted) {
         String what = "cannot connect VM '" + vm + "' to the switches of this host";
-        calls.modifyResources(what, wanted.entrySet().stream().map(each -> MoveSettings.connection(each.getKey(), each.getValue().path("."))).toList(), STEP);
+        calls.modifyResources(
+                what,
+                wanted.entrySet().stream()
+                        .map(each -> MoveSettings.connection(
+                                each.getKey(), each.getValue().path(".")))
+                        .toList(),
+                STEP);
         boolean isKept = calls.settings(CONNECTION, guid).stream()
                 .allMatch(each -> Optional.ofNullable(wanted.get(each.requiredText("InstanceID")))
                         .map(which -> leadsTo(each, which))

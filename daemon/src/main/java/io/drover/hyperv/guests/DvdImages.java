@@ -67,10 +67,11 @@ public final class DvdImages {
     boolean ejectAfter(VmId vm, String guid, HypervisorException failure) {
         boolean isFileMissing = failure.kind() == HypervisorException.Kind.STORAGE_UNREACHABLE;
         List<HostError> errors = HostRefusal.errorsOf(failure);
-// Starts are repeated for as long as a disk is locked. Hyper-V takes only images with this ending.
-boolean isImageLocked = failure.kind() == HypervisorException.Kind.STORAGE_LOCKED && errors.stream().anyMatch(error -> error.mentions(".iso"));
-boolean mayBeImage = isFileMissing || isImageLocked || failure.kind() == HypervisorException.Kind.FAILED;
-return mayBeImage && !ErrorCodes.isUndecided(failure) && eject(vm, guid, errors, isFileMissing);
+        // Starts are repeated for as long as a disk is locked. Hyper-V takes only images with this ending.
+        boolean isImageLocked = failure.kind() == HypervisorException.Kind.STORAGE_LOCKED
+                && errors.stream().anyMatch(error -> error.mentions(".iso"));
+        boolean mayBeImage = isFileMissing || isImageLocked || failure.kind() == HypervisorException.Kind.FAILED;
+        return mayBeImage && !ErrorCodes.isUndecided(failure) && eject(vm, guid, errors, isFileMissing);
     }
 
     /**

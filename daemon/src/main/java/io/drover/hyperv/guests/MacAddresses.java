@@ -1,10 +1,9 @@
 package io.drover.hyperv.guests;
 
-import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.ReadAhead;
+import io.drover.hyperv.calls.SharedRead;
 import io.drover.hyperv.wsman.CimInstance;
-import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.hypervisor.HypervisorException;
@@ -28,7 +27,8 @@ public final class MacAddresses {
     private static final List<String> ADAPTERS =
             List.of("Msvm_SyntheticEthernetPortSettingData", "Msvm_EmulatedEthernetPortSettingData");
 
-    private final HostCalls calls; private final Supplier<Predicate<String>> recentPool = new SharedRead<>(this::pool, System::nanoTime);
+    private final HostCalls calls;
+    private final Supplier<Predicate<String>> recentPool = new SharedRead<>(this::pool, System::nanoTime);
 
     public MacAddresses(HostCalls calls) {
         this.calls = calls;

@@ -1,14 +1,13 @@
 package io.drover.hyperv.guests;
 
-import io.drover.hyperv.wsman.CimInstance;
-import io.drover.hyperv.wsman.CimReference;
-import java.util.Map;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.calls.HostCalls;
-import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimReference;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import java.util.List;
+import java.util.Map;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -23,7 +22,10 @@ record PlannedCheckpoints(HostCalls calls, Connections connections, DvdImages im
     boolean repair(VmId vm, String guid, List<HostError> errors) {
         boolean isChanged = false;
         try {
-            List<CimInstance> all = calls.checkpoints(guid); Map<String, CimReference> switches = all.isEmpty() ? Map.of() : connections.switchesHere(); for (CimInstance settings : all) { String checkpoint = Inventory.guidOf(settings.text("InstanceID").orElse(""));
+            List<CimInstance> all = calls.checkpoints(guid);
+            Map<String, CimReference> switches = all.isEmpty() ? Map.of() : connections.switchesHere();
+            for (CimInstance settings : all) {
+                String checkpoint = Inventory.guidOf(settings.text("InstanceID").orElse(""));
                 isChanged |= connections.mendCheckpoint(vm, checkpoint, switches);
                 isChanged |= images.ejectFromCheckpoint(vm, checkpoint, errors);
             }
@@ -32,6 +34,4 @@ record PlannedCheckpoints(HostCalls calls, Connections connections, DvdImages im
         }
         return isChanged;
     }
-
-    
 }

@@ -1,12 +1,12 @@
 package io.drover.hyperv.guests;
 
-import io.drover.hyperv.calls.JobPace;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HostRefusal;
 import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.calls.JobPace;
 import io.drover.hyperv.calls.MoveSettings;
 import io.drover.hyperv.calls.ReadAhead;
 import io.drover.hyperv.wsman.CimInstance;
@@ -51,7 +51,10 @@ public final class Registration {
     private final Connections connections;
     private final PlannedFiles files;
     private final DvdImages images;
-    private final PlannedCheckpoints checkpoints; private final MacAddresses addresses; private final JobPace imports = new JobPace(); private final JobPace realizations = new JobPace();
+    private final PlannedCheckpoints checkpoints;
+    private final MacAddresses addresses;
+    private final JobPace imports = new JobPace();
+    private final JobPace realizations = new JobPace();
 
     /**
      * Creates an instance for one host.
@@ -64,7 +67,8 @@ public final class Registration {
         this.calls = calls;
         this.folders = List.copyOf(folders);
         this.connections = connections;
-        this.files = new PlannedFiles(calls); this.addresses = new MacAddresses(calls);
+        this.files = new PlannedFiles(calls);
+        this.addresses = new MacAddresses(calls);
         this.checkpoints = new PlannedCheckpoints(calls, connections, images);
     }
 
@@ -225,7 +229,8 @@ public final class Registration {
             calls.run(
                     "cannot realise VM '" + vm.id() + "'",
                     onPlanned("RealizePlannedSystem", "PlannedSystem", vm.hypervisorId()),
-                    STEP, realizations);
+                    STEP,
+                    realizations);
         } catch (HypervisorException e) {
             if (ErrorCodes.isUndecided(e) || !repair.getAsBoolean()) {
                 throw e;
@@ -275,7 +280,8 @@ public final class Registration {
                                 .text("SnapshotFolder", parent(parent(place)) + "\\Snapshots")
                                 .bool("GenerateNewSystemIdentifier", false)
                                 .build(),
-                        STEP, imports);
+                        STEP,
+                        imports);
                 return place;
             } catch (HypervisorException e) {
                 if (HostRefusal.is(e, HypervProblem.UNKNOWN)) {

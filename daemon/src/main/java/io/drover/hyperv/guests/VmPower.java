@@ -1,9 +1,9 @@
 package io.drover.hyperv.guests;
 
-import io.drover.hyperv.calls.JobPace;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
+import io.drover.hyperv.calls.JobPace;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
@@ -47,7 +47,8 @@ public final class VmPower {
     private static final long UNDER_WAY = 32782;
 
     private final HostCalls calls;
-    private final Inventory inventory; private final JobPace starts = new JobPace();
+    private final Inventory inventory;
+    private final JobPace starts = new JobPace();
 
     public VmPower(HostCalls calls, Inventory inventory) {
         this.calls = calls;
@@ -119,7 +120,12 @@ public final class VmPower {
             settled(vm, now.guid());
         }
         changeSettled(
-                vm, now.guid(), START, GuestState.RUNNING, now.state() == GuestState.SAVED ? LONG_CHANGE : CHANGE, starts);
+                vm,
+                now.guid(),
+                START,
+                GuestState.RUNNING,
+                now.state() == GuestState.SAVED ? LONG_CHANGE : CHANGE,
+                starts);
     }
 
     private void changeSettled(VmId vm, String guid, int requested, GuestState wanted, Duration limit, JobPace pace) {

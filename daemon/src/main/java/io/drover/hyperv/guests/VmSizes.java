@@ -4,7 +4,6 @@ import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.wsman.CimInstance;
-import io.drover.hyperv.wsman.CimInvocation;
 import io.drover.hyperv.wsman.InstanceText;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;

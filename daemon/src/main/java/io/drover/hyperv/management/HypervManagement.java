@@ -194,9 +194,12 @@ public final class HypervManagement implements HostManagement {
         return failovers.copyDefinition(request, surveyor.computer());
     }
 
-    @Override public void prepareImport(VmSpec vm) { failovers.prepareImport(vm); }
+    @Override
+    public void prepareImport(VmSpec vm) {
+        failovers.prepareImport(vm);
+    }
 
-@Override
+    @Override
     public DefinitionImport.Result locate(VmSpec vm) {
         return failovers.locate(vm);
     }

@@ -7,14 +7,13 @@ import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.guests.DiskMerges;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
-import io.drover.hyperv.wsman.CimQuery;
 import io.drover.hyperv.wsman.CimReference;
 import java.util.List;
 import java.util.Locale;
 
 /** The checkpoints and reference points of one scratch VM. Blocks. */
 final class ScratchCheckpoints {
-    
+
     private static final String POINT = "Msvm_VirtualSystemReferencePoint";
     private static final int LASTING = 2;
     private static final int OF_BACKUP = 32768;
@@ -39,8 +38,6 @@ final class ScratchCheckpoints {
     private List<CimInstance> all() {
         return calls.checkpoints(vm.guid());
     }
-
-    
 
     void take() {
         take(LASTING);
@@ -99,7 +96,8 @@ final class ScratchCheckpoints {
     }
 
     int referencePoints() {
-        return calls.list("the reference points of a VM", HostCalls.ownedBy(POINT, vm.guid())).size();
+        return calls.list("the reference points of a VM", HostCalls.ownedBy(POINT, vm.guid()))
+                .size();
     }
 
     private static CimReference reference(CimInstance checkpoint) {

@@ -274,7 +274,7 @@ final class ActionRunner {
             case COPY_DEFINITION ->
                 management().copyDefinition(call.definitionImport().orElseThrow());
             case PREPARE_IMPORT -> management().prepareImport(decision.spec(), permit);
-case LOCATE -> management().locate(decision.spec());
+            case LOCATE -> management().locate(decision.spec());
             case RETIRE -> irreversible.retire(management(), decision.spec(), RemovalUrgency.ROUTINE, permit);
             case RETIRE_TO_START ->
                 irreversible.retire(management(), decision.spec(), RemovalUrgency.HOST_NEEDED, permit);

@@ -26,7 +26,7 @@ public interface Management {
 
     CompletionStage<Void> prepareImport(VmSpec vm, Permit permit);
 
-CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
+    CompletionStage<DefinitionImport.Result> locate(VmSpec vm);
 
     CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts);
 

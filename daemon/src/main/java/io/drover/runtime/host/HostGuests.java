@@ -271,9 +271,12 @@ public final class HostGuests implements Guests, GuestMoves {
             return checks.call(() -> disks.wanting(request.vm(), () -> host.copyDefinition(request)));
         }
 
-        @Override public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) { return on(checks, permit, () -> host.prepareImport(vm)); }
+        @Override
+        public CompletionStage<Void> prepareImport(VmSpec vm, Permit permit) {
+            return on(checks, permit, () -> host.prepareImport(vm));
+        }
 
-@Override
+        @Override
         public CompletionStage<DefinitionImport.Result> locate(VmSpec vm) {
             return checks.call(() -> host.locate(vm));
         }

@@ -60,7 +60,7 @@ final class NodeWorldHypervisor {
                 yield new NodeEvent.Done(vm, id);
             }
             case PREPARE_IMPORT -> new NodeEvent.Done(vm, id);
-case COPY_DEFINITION,
+            case COPY_DEFINITION,
                     LOCATE,
                     RETIRE,
                     RETIRE_TO_START,

@@ -1,11 +1,11 @@
 package io.drover.hyperv.calls;
 
-import java.time.Duration;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.config.MigrationSettings;
 import io.drover.hyperv.calls.ErrorCodes.HostError;
 import io.drover.hyperv.wsman.CimException;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
