@@ -8,7 +8,6 @@ import io.drover.proto.v1.VmNames;
 import io.drover.proto.v1.Watch;
 import java.time.Instant;
 import java.util.List;
-import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class VmMembershipsTest {
@@ -33,11 +32,12 @@ class VmMembershipsTest {
         Watch deposed =
                 watch(11, 12, "old").addLapses(Lapse.newBuilder().setVm("old")).build();
 
-        VmMemberships memberships = new VmMemberships(
-                List.of(successor, deposed, watch(110, 120, "old", "new").build()), Set.of("old", "new"));
+        WatchIndex index = WatchIndex.of(
+                List.of(successor, deposed, watch(110, 120, "old", "new").build()));
 
-        assertThat(memberships.of("old").parts(at(20), at(110))).isEmpty();
-        assertThat(memberships.of("new").parts(at(0), at(120)))
+        assertThat(VmMemberships.of(index.vm("old"), index.watches(), true).parts(at(20), at(110)))
+                .isEmpty();
+        assertThat(VmMemberships.of(index.vm("new"), index.watches(), true).parts(at(0), at(120)))
                 .containsExactly(new PeriodMap.Part<>(at(30), at(120), true));
     }
 }
