@@ -14,6 +14,7 @@ import io.grpc.Server;
 import io.grpc.netty.shaded.io.grpc.netty.NettyChannelBuilder;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import io.grpc.stub.StreamObserver;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.concurrent.CountDownLatch;
@@ -25,7 +26,7 @@ class UnreadAnswersTest {
     @Test
     void largeAnswersAreRefusedWhileEarlierOnesAreUnread() throws Exception {
         CountDownLatch answered = new CountDownLatch(1);
-        Server server = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", 0))
+        Server server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .intercept(new UnreadAnswers(3 << 20))
                 .addService(new ClusterServiceGrpc.ClusterServiceImplBase() {
                     @Override
