@@ -5,6 +5,7 @@ import static org.awaitility.Awaitility.await;
 
 import io.drover.config.ConfigFile;
 import io.drover.engine.coordinator.round.OperationHistory;
+import io.drover.sim.bench.Growth;
 import io.drover.sim.hyperv.storage.SharedStorage;
 import io.drover.sim.os.Shell;
 import java.io.IOException;

@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import com.google.errorprone.annotations.FormatMethod;
 import io.drover.model.TimeOrder;
 import io.drover.model.text.DurationText;
+import io.drover.sim.bench.Growth;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.storage.GuestTicks;
 import io.drover.sim.hyperv.storage.Tick;
@@ -42,8 +43,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it uses the default lease")
 class SoakLabTest {
     private static final Duration DURATION = DurationText.parse(System.getProperty("drover.soak.duration", "6m"));
-    private static final long SEED = Long.getLong(
-            "drover.soak.seed", Long.getLong("fuzz.fresh", Instant.now().getEpochSecond()));
+
     private static final Path OUTPUT = Path.of("target", "soak.txt");
     private static final int ROUND = SoakStep.values().length;
 
@@ -53,7 +53,9 @@ class SoakLabTest {
     /** For a guest that is to notice nothing. A busy machine stalls the emulator too. */
     private static final Duration SILENCE_MAX = Duration.ofSeconds(5);
 
-    private final Random random = new Random(SEED);
+    private final long seed = Long.getLong(
+            "drover.soak.seed", Long.getLong("fuzz.fresh", Instant.now().getEpochSecond()));
+    private final Random random = new Random(seed);
     private final Map<SoakStep, List<Duration>> silences = new TreeMap<>();
     /** The last tick of each VM that has been judged. */
     private final Map<String, Tick> judged = new HashMap<>();
@@ -72,7 +74,7 @@ class SoakLabTest {
         Files.deleteIfExists(OUTPUT);
         print(
                 "$ deploy/test soak -Ddrover.soak.seed=%d -Ddrover.soak.duration=%s",
-                SEED, DurationText.format(DURATION));
+                seed, DurationText.format(DURATION));
         soak = SoakCluster.start(clusters);
         String spared = anyOf(HypervCluster.NODES);
         ResourceUse use = new ResourceUse(soak.cluster(), spared);
@@ -224,7 +226,7 @@ class SoakLabTest {
                     .forEach(quantity -> findings.add("growth of " + quantity.getKey()));
         }
         print("findings: %s", findings.isEmpty() ? "none" : String.join("; ", findings));
-        assertThat(findings).as("findings of seed %d", SEED).isEmpty();
+        assertThat(findings).as("findings of seed %d", seed).isEmpty();
     }
 
     private static double seconds(Duration length) {

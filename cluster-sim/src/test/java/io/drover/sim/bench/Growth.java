@@ -1,4 +1,4 @@
-package io.drover.sim.lab;
+package io.drover.sim.bench;
 
 import java.util.ArrayList;
 import java.util.Collections;
@@ -9,23 +9,23 @@ import java.util.stream.Stream;
  * The samples of a quantity that must level off. Only the lowest value of each quarter counts, because work in progress
  * raises a sample and a leak raises them all. Not thread-safe.
  */
-final class Growth {
-    static final int QUARTERS = 4;
+public final class Growth {
+    public static final int QUARTERS = 4;
 
     private final long tolerance;
     private final List<Long> samples = new ArrayList<>();
 
     /** Takes by how much the quantity may rise from each quarter to the next, in its own unit. */
-    Growth(long tolerance) {
+    public Growth(long tolerance) {
         this.tolerance = tolerance;
     }
 
-    void add(long sample) {
+    public void add(long sample) {
         samples.add(sample);
     }
 
     /** Returns the lowest value of each quarter. Needs four samples. */
-    List<Long> lows() {
+    public List<Long> lows() {
         int count = samples.size();
         return Stream.of(0, 1, 2, 3)
                 .map(quarter ->
@@ -34,7 +34,7 @@ final class Growth {
     }
 
     /** The first quarter is for warming up. One later rise is allowed too, as when the node becomes the coordinator. */
-    boolean keepsGrowing() {
+    public boolean keepsGrowing() {
         List<Long> lows = lows();
         return lows.get(2) - lows.get(1) > tolerance && lows.get(3) - lows.get(2) > tolerance;
     }

@@ -1,4 +1,4 @@
-package io.drover.sim.lab;
+package io.drover.sim.bench;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
