@@ -11,6 +11,8 @@ class HypervTwoHostsTest {
     @Test
     void aVmWithACheckpointReturnsToAHostThatNeverRebooted(Clusters clusters) throws Exception {
         HypervCluster cluster = clusters.hyperv(0, Duration.ofSeconds(15), "--witness");
+        // The share appears with its first VM, and the first host must be empty for the test failover.
+        cluster.create("other", "node2", "");
         cluster.run("host rehearse node1 node2 --restart-service --watch 2s --yes");
         cluster.create("dc", "node1", "");
         cluster.add("erp", "node1", "");
@@ -34,7 +36,7 @@ class HypervTwoHostsTest {
     void aRestoreWithTheSameIdIsReportedAndItsRemovalStartsTheVm(Clusters clusters) throws Exception {
         HypervCluster cluster = clusters.hyperv(0, Duration.ofSeconds(15), "--witness");
         cluster.add("erp", "node1", "");
-        cluster.control("vm/copy?vm=erp&as=restored&to=hv2");
+        cluster.control("vm/copy?vm=erp&as=restored&to=hv2&folder=\\\\fs\\vms\\last-week");
         cluster.awaitStatus("erp could not fail over.*another copy");
         assertThat(cluster.tryRun("validate -o json").all()).contains("remove that copy");
 

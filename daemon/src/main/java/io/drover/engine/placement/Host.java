@@ -153,9 +153,9 @@ public record Host(
         return copy().guestsMax(0).build();
     }
 
-    /** Returns this host as it would be without stale registrations. */
+    /** Returns this host as it would be without stale registrations, copies of VMs, or anything else that it reports. */
     Host cleaned() {
-        return copy().stale(Set.of()).build();
+        return copy().stale(Set.of()).abilities(HostAbilities.UNKNOWN).build();
     }
 
     /** Returns this host as if it had whatever it is only {@linkplain HostAbilities#withoutSuspicions suspected} to lack. */
