@@ -41,7 +41,7 @@ class HypervTwoHostsTest {
         assertThat(cluster.tryRun("validate -o json").all()).contains("remove that copy");
 
         cluster.crash("node1");
-        cluster.awaitStatus("erp +Waiting.*another copy");
+        cluster.awaitStatus("erp +Off.*another copy");
         cluster.control("vm/restore?vm=erp&host=hv2&seconds=3600");
 
         cluster.awaitTruth("erp", "restarts 1 hosts HV1>HV2");
