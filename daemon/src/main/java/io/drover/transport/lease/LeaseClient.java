@@ -4,6 +4,7 @@ import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
 import io.drover.model.node.VoterPath;
 import io.drover.model.node.VoterSet;
 import io.drover.node.port.VoterCalls;
@@ -26,8 +27,9 @@ import java.util.function.Supplier;
 
 /** The gRPC client for voters. Thread-safe. Results arrive on gRPC threads, which must not be blocked. */
 public final class LeaseClient implements VoterCalls, AutoCloseable {
-    /** The most renewals to one voter that wait for their answers. With the default terms, they span one lease. */
-    private static final int PENDING_RENEWALS = 8;
+    // How many renewals to one voter may wait for their answers. With the default terms, the most span one lease.
+    private static final int PENDING_MIN = 8;
+    private static final int PENDING_MAX = 24;
 
     private final Channels main;
     private final Channels spare;
@@ -62,11 +64,12 @@ public final class LeaseClient implements VoterCalls, AutoCloseable {
                 .setHealth(PolicyCodec.healthOf(asked.note()));
         asked.note().joiningFrom().map(NodeCodec::toProto).ifPresent(request::setJoiningFrom);
         asked.longest().map(Times::toProto).ifPresent(request::setLongest);
+        // A late promise is of use for as long as the lease that it grants.
+        Duration limit = TimeOrder.longer(
+                expected.multipliedBy(PENDING_MIN),
+                TimeOrder.shorter(asked.least(), expected.multipliedBy(PENDING_MAX)));
         return link(address)
-                .<RenewResponse>call(
-                        expected,
-                        expected.multipliedBy(PENDING_RENEWALS),
-                        (stub, out) -> stub.renew(request.build(), out))
+                .<RenewResponse>call(expected, limit, (stub, out) -> stub.renew(request.build(), out))
                 .thenApply(response -> new Renewed(
                         response.getGranted(),
                         Times.fromProto(response.getDuration()),

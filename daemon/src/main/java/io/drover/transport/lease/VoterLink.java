@@ -1,5 +1,6 @@
 package io.drover.transport.lease;
 
+import io.drover.model.TimeOrder;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc.LeaseServiceStub;
 import io.grpc.ConnectivityState;
@@ -21,8 +22,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When an answer is overdue, either the voter is busy or the connection is stuck in retransmission backoff after an
  * outage. A busy voter needs time and a stuck connection needs replacing, and the two cannot be told apart. So the
- * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. All calls to a
- * voter are idempotent.
+ * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. A voter that has been answering slowly gets more time before that, because handshakes from all
+ * nodes would keep it busy. All calls to a voter are idempotent.
  */
 final class VoterLink {
     private final Connection main;
@@ -30,6 +31,9 @@ final class VoterLink {
 
     /** When the oldest call since the main connection last answered becomes overdue. */
     private final AtomicReference<@Nullable Deadline> overdueAt = new AtomicReference<>();
+
+    /** How long the latest answer on the main connection took. */
+    private volatile Duration roundTrip = Duration.ZERO;
 
     VoterLink(Supplier<ManagedChannel> main, Supplier<ManagedChannel> spare) {
         this.main = new Connection(main, true);
@@ -46,15 +50,18 @@ final class VoterLink {
      * @param limit how long an answer is still of use
      */
     <R> CompletableFuture<R> call(Duration expected, Duration limit, Method<R> method) {
-        Deadline due = overdueAt.compareAndExchange(null, Deadline.after(expected.toNanos(), TimeUnit.NANOSECONDS));
+        long sentAt = System.nanoTime();
+        Duration usual = TimeOrder.shorter(limit, TimeOrder.longer(expected, roundTrip.multipliedBy(2)));
+        Deadline due = overdueAt.compareAndExchange(null, Deadline.after(usual.toNanos(), TimeUnit.NANOSECONDS));
         CompletableFuture<R> patient = main.call(limit, method).thenApply(answer -> {
+            roundTrip = Duration.ofNanos(System.nanoTime() - sentAt);
             overdueAt.set(null);
             return answer;
         });
         if (due == null || !due.isExpired()) {
             return patient;
         }
-        CompletableFuture<R> quick = spare.call(expected, method);
+        CompletableFuture<R> quick = spare.call(usual, method);
         return patient.exceptionallyCompose(failure -> quick)
                 .applyToEither(quick.exceptionallyCompose(failure -> patient), answer -> answer);
     }

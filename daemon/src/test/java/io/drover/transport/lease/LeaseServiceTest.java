@@ -17,7 +17,9 @@ import io.drover.model.settings.LeaseTerms;
 import io.drover.node.lease.LocalVoter;
 import io.drover.node.port.VoterCalls;
 import io.drover.transport.Channels;
+import io.grpc.Attributes;
 import io.grpc.Server;
+import io.grpc.ServerTransportFilter;
 import io.grpc.netty.shaded.io.grpc.netty.NettyServerBuilder;
 import java.io.IOException;
 import java.net.BindException;
@@ -40,6 +42,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -60,6 +63,7 @@ class LeaseServiceTest {
     private static final Instant NOON = Instant.parse("2026-01-01T12:00:00.5Z");
 
     private final LeaseClient client = new LeaseClient(Channels::new, "prod", address -> true);
+    private final AtomicInteger connections = new AtomicInteger();
 
     @TempDir
     private Path folder;
@@ -88,6 +92,13 @@ class LeaseServiceTest {
         return Channels.accept(
                         NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)))
                 .executor(executor)
+                .addTransportFilter(new ServerTransportFilter() {
+                    @Override
+                    public Attributes transportReady(Attributes attributes) {
+                        connections.incrementAndGet();
+                        return attributes;
+                    }
+                })
                 .addService(new LeaseServer(localVoter, "prod", () -> SENDER, InstantSource.fixed(NOON)))
                 .build()
                 .start();
@@ -214,6 +225,32 @@ class LeaseServiceTest {
         server = serve(0, CompletableFuture.delayedExecutor(expected.toMillis() + 100, TimeUnit.MILLISECONDS));
 
         assertThat(get(client.renew(address(), REQUEST, expected)).granted()).isTrue();
+    }
+
+    @Test
+    void answerIsAwaitedForAsLongAsTheLeaseLasts() throws Exception {
+        server.shutdownNow().awaitTermination();
+        Duration expected = Duration.ofMillis(200);
+        server = serve(0, CompletableFuture.delayedExecutor(9 * expected.toMillis(), TimeUnit.MILLISECONDS));
+        var request = new VoterCalls.Request(
+                B, 1, 1, LeaseTerms.DEFAULTS.duration(), false, Optional.empty(), RenewalNote.NONE);
+
+        assertThat(get(client.renew(address(), request, expected)).from()).contains(SENDER);
+    }
+
+    @Test
+    void voterThatAnswersSlowlyGetsNoFurtherConnection() throws Exception {
+        server.shutdownNow().awaitTermination();
+        Duration expected = Duration.ofMillis(500);
+        server = serve(0, CompletableFuture.delayedExecutor(3 * expected.toMillis(), TimeUnit.MILLISECONDS));
+        get(client.renew(address(), REQUEST, expected));
+
+        var late = client.renew(address(), REQUEST, expected).toCompletableFuture();
+        assertThatThrownBy(() -> late.get(expected.toNanos(), TimeUnit.NANOSECONDS))
+                .isInstanceOf(TimeoutException.class);
+        get(client.renew(address(), REQUEST, expected));
+
+        assertThat(connections).hasValue(1);
     }
 
     @Test
