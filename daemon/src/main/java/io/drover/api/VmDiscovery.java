@@ -12,7 +12,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -30,6 +30,8 @@ final class VmDiscovery {
 
     private final ClusterAccess cluster;
     private volatile @Nullable Recent last;
+    private CompletableFuture<Discovery> survey =
+            CompletableFuture.completedFuture(new Discovery(List.of(), Map.of(), Map.of()));
 
     /** An answer of all hosts, with its {@link System#nanoTime}. */
     private record Recent(Discovery found, long at) {}
@@ -46,16 +48,29 @@ final class VmDiscovery {
         });
     }
 
-    /** Lists the VMs of all nodes. A recent list will do if it has a VM of this name. */
-    CompletionStage<Discovery> lookFor(String vm) {
-        Recent recent = last;
-        boolean isEnough = recent != null
-                && System.nanoTime() - recent.at() < REUSED.toNanos()
-                && recent.found().suffices(vm);
-        return isEnough
-                ? CompletableFuture.completedStage(
-                        Objects.requireNonNull(recent).found())
-                : discover("");
+    /**
+     * Lists the VMs of all nodes. A recent list will do if it has a VM of this name. Concurrent callers share one
+     * survey, because one for each would keep the hosts from answering their agents' polls.
+     */
+    synchronized CompletionStage<Discovery> lookFor(String vm) {
+        // The running survey may be older than the VM. The next starts on another thread, so no caller can cancel it.
+        return recentWith(vm)
+                .orElseGet(() -> survey.handle((found, failure) -> recentWith(vm))
+                        .thenComposeAsync(recent -> recent.orElseGet(this::sharedSurvey)));
+    }
+
+    private Optional<CompletionStage<Discovery>> recentWith(String vm) {
+        return Optional.ofNullable(last)
+                .filter(recent -> System.nanoTime() - recent.at() < REUSED.toNanos()
+                        && recent.found().suffices(vm))
+                .map(recent -> CompletableFuture.completedStage(recent.found()));
+    }
+
+    private synchronized CompletionStage<Discovery> sharedSurvey() {
+        if (survey.isDone()) {
+            survey = discover("").toCompletableFuture();
+        }
+        return survey;
     }
 
     private CompletionStage<Discovery> ask(List<NodeId> nodes) {

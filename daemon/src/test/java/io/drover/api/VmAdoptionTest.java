@@ -2,6 +2,7 @@ package io.drover.api;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.coordination.codec.FoundVmCodec;
 import io.drover.coordination.codec.TraitsCodec;
@@ -49,6 +50,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -63,6 +65,8 @@ class VmAdoptionTest {
     private final List<DiscoveredVm> onFirstHost = new CopyOnWriteArrayList<>();
     private final Queue<Boolean> answersAsFirst = new ConcurrentLinkedQueue<>();
     private final List<Request.AddVm> submitted = new CopyOnWriteArrayList<>();
+    private final AtomicInteger listings = new AtomicInteger();
+    private volatile CompletableFuture<Void> hostsAnswer = CompletableFuture.completedFuture(null);
     private boolean isSecondSilent;
     private boolean keepsDefinitions = true;
     private Server server;
@@ -118,6 +122,8 @@ class VmAdoptionTest {
     private final class Hosts extends InventoryServiceGrpc.InventoryServiceImplBase {
         @Override
         public void listHostVms(ListHostVmsRequest request, StreamObserver<ListHostVmsResponse> out) {
+            listings.incrementAndGet();
+            hostsAnswer.join();
             ListHostVmsResponse.Builder answer = ListHostVmsResponse.newBuilder();
             if (keepsDefinitions) {
                 answer.getAbilitiesBuilder().setComputer("HOST");
@@ -178,6 +184,22 @@ class VmAdoptionTest {
 
     private Request.AddVm last() {
         return submitted.get(submitted.size() - 1);
+    }
+
+    @Test
+    void concurrentAdditionsAskEachHostOnce() {
+        has(vm("sql1"));
+        has(vm("sql2").setHypervisorId("5A1D"));
+        hostsAnswer = new CompletableFuture<>();
+        var first = adoption.add(named("sql1").build()).toCompletableFuture();
+        await().until(() -> listings.get() == 2);
+        var second = adoption.add(named("sql2").build()).toCompletableFuture();
+
+        hostsAnswer.complete(null);
+        CompletableFuture.allOf(first, second).join();
+
+        assertThat(submitted).hasSize(2);
+        assertThat(listings).hasValue(2);
     }
 
     @Test
