@@ -20,6 +20,7 @@ import io.grpc.stub.ServerCallStreamObserver;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -67,42 +68,47 @@ public final class EventFeed {
         boolean isOwnOnly = request.getLocalOnly() || Forwarding.isForwarded();
         Supplier<CompletionStage<ListEventsResponse>> answer = isOwnOnly
                 ? () -> CompletableFuture.completedStage(ListEventsResponse.newBuilder()
-                        .addAllEvents(local(request, limit).toList())
+                        .addAllEvents(local(request, limit).events().toList())
                         .build())
                 : () -> gather(request, limit, peers);
-        boolean isShort = limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty();
+        boolean isShort = isShort(request, limit);
         // The queues are separate, or two agents that query each other would deadlock.
         return (isShort ? (isOwnOnly ? shortOwn : shortGathered) : (isOwnOnly ? longOwn : longGathered)).next(answer);
     }
 
-    private NewestEvents local(ListEventsRequest request, int limit) {
+    private record Search(NewestEvents events, List<String> segments) {}
+
+    private Search local(ListEventsRequest request, int limit) {
         EventFilter filter = new EventFilter(request);
         Instant horizon = request.hasSince() ? Times.fromProto(request.getSince()) : Instant.MIN;
         NewestEvents found = new NewestEvents(limit);
+        List<String> segments = List.of();
         // Agents up to 0.4.0 do not ask for copies, and would list them as duplicates.
         if (request.getIncludeCopies()) {
             Instant lacking = archive.lacksOwnFrom(horizon);
-            archive.search(request, found);
+            segments = archive.search(request, found);
             // The journal's files are slow to read. Asked again, because the search may have found a segment damaged.
             horizon = TimeOrder.earlier(lacking, archive.lacksOwnFrom(horizon));
         }
         journal.latest(limit, horizon, event -> filter.test(EventCodec.toProto(event)))
                 .forEach(event -> found.add(EventCodec.toProto(event)));
-        return found;
+        return new Search(found, segments);
     }
 
     private CompletionStage<ListEventsResponse> gather(
             ListEventsRequest request, int limit, Map<NodeId, Channel> peers) {
         EventFilter filter = new EventFilter(request);
-        ListEventsRequest question = request.toBuilder()
+        ListEventsRequest whole = request.toBuilder()
                 .clearPageSize()
                 .clearPageToken()
                 .setLimit(limit)
                 .setLocalOnly(true)
                 .setIncludeCopies(true)
                 .build();
+        Search own = local(whole, limit);
+        ListEventsRequest question = isShort(whole, limit) ? whole : remainder(whole, own);
         // Merge each response on arrival, so that only the newest events stay in memory at any cluster size.
-        NewestEvents newest = local(question, limit);
+        NewestEvents newest = own.events();
         return FanOut.ask(
                         peers.keySet(),
                         node -> Observers.call(
@@ -119,6 +125,17 @@ public final class EventFeed {
                         .addAllSilentNodes(silent)
                         .addAllEvents(newest.toList())
                         .build());
+    }
+
+    private static boolean isShort(ListEventsRequest request, int limit) {
+        return limit <= EventJournal.IN_MEMORY && new EventFilter(request).isEmpty();
+    }
+
+    /** Asks only for what a search has not found, because each voter would send the same copies. */
+    private static ListEventsRequest remainder(ListEventsRequest request, Search done) {
+        ListEventsRequest.Builder rest = request.toBuilder().addAllSearchedSegments(done.segments());
+        done.events().cutOff().map(Times::toProto).ifPresent(rest::setSince);
+        return rest.build();
     }
 
     /** Streams new events from all currently reachable nodes until the caller cancels or stalls for too long. */

@@ -56,6 +56,7 @@ class EventReplicationTest {
     private final List<Member> members = new ArrayList<>();
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
     private final AtomicLong seconds = new AtomicLong();
+    private final AtomicLong eventsSent = new AtomicLong();
     private final InstantSource clock = () -> Instant.ofEpochSecond(seconds.incrementAndGet(), 123_456_789);
 
     private final class Member extends ClusterServiceGrpc.ClusterServiceImplBase {
@@ -92,7 +93,10 @@ class EventReplicationTest {
 
         @Override
         public void listEvents(ListEventsRequest request, StreamObserver<ListEventsResponse> out) {
-            Observers.answer(feed.list(request, Map.of()), out);
+            Observers.answer(
+                    feed.list(request, Map.of())
+                            .whenComplete((answer, failure) -> eventsSent.addAndGet(answer.getEventsCount())),
+                    out);
         }
 
         Map<NodeId, Channel> peers() {
@@ -218,5 +222,22 @@ class EventReplicationTest {
         a.stop();
 
         assertThat(b.list()).containsExactly("kept");
+    }
+
+    @Test
+    void searchFetchesOnlyWhatTheLocalCopyLacks() throws IOException {
+        Member a = new Member("a", "a");
+        Member b = new Member("b", "b");
+        IntStream.range(0, 600).forEach(number -> a.log("event " + number));
+        b.awaitStored(600);
+        Member c = new Member("c", "c");
+c.awaitStored(600);
+a.stop();
+c.log("event not yet copied");
+
+        assertThat(b.list(ListEventsRequest.newBuilder().setLimit(10_000))).hasSize(601);
+        assertThat(b.list(ListEventsRequest.newBuilder().setWords("event").setLimit(2)))
+                .containsExactly("event 599", "event not yet copied");
+        assertThat(eventsSent).hasValueLessThan(10);
     }
 }

@@ -1,5 +1,6 @@
 package io.drover.api.history;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.drover.model.NodeId;
@@ -18,11 +19,13 @@ import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -91,6 +94,11 @@ public final class EventArchive {
                             .map(event ->
                                     event.getSequence() + " " + event.getAt().getSeconds() + " "
                                             + event.getAt().getNanos())));
+        }
+
+        /** Equal on two agents if they have the same events in this segment. */
+        String version() {
+            return name + " " + digest;
         }
 
         EventSegment decodedWarnings() {
@@ -215,21 +223,33 @@ public final class EventArchive {
         }
     }
 
-    /** Adds the events that pass a request's filters. Reads only the segments that can change the result. */
-    public void search(ListEventsRequest request, NewestEvents found) {
+    /**
+     * Adds the events that pass a request's filters. Reads only the segments that can change the result.
+     *
+     * @return the segments that it has read, for the {@code searched_segments} of a request to other agents
+     */
+    @CanIgnoreReturnValue
+    public List<String> search(ListEventsRequest request, NewestEvents found) {
+        Set<String> searchedByCaller = Set.copyOf(request.getSearchedSegmentsList());
+        List<String> searched = new ArrayList<>();
         EventFilter filter = new EventFilter(request);
         List<Summary> newestFirst = segments.values().stream()
-                .filter(segment -> segment.overlaps(request))
+                .filter(segment -> segment.overlaps(request) && !searchedByCaller.contains(segment.version()))
                 .sorted(Comparator.comparing(Summary::newest).reversed())
                 .toList();
         for (Summary segment : newestFirst) {
-            if (found.hasRoomFor(segment.newest())) {
+            if (found.cutOff().filter(segment.newest()::isBefore).isEmpty()) {
                 EventSegment events = request.getLeastSeverityValue() >= Severity.SEVERITY_WARNING_VALUE
                         ? segment.decodedWarnings()
                         : segment(segment.name());
                 events.getEventsList().stream().filter(filter).forEach(found::add);
+                // A damaged segment is empty, and has to come from another agent.
+                if (events.getEventsCount() > 0) {
+                    searched.add(segment.version());
+                }
             }
         }
+        return searched;
     }
 
     /** Returns the digest of each segment by name, without reading the disk. */

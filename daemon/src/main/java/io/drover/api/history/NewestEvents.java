@@ -5,6 +5,7 @@ import io.drover.proto.v1.Event;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.TreeSet;
 
 /**
@@ -13,7 +14,9 @@ import java.util.TreeSet;
  * of its journal in a power cut. Thread-safe.
  */
 public final class NewestEvents {
-    private static final Comparator<Event> OLDEST_FIRST = Comparator.comparing(NewestEvents::time)
+    private static final Comparator<Event> OLDEST_FIRST = Comparator.comparingLong(
+                    (Event event) -> event.getAt().getSeconds())
+            .thenComparingInt(event -> event.getAt().getNanos())
             .thenComparing(Event::getOrigin)
             .thenComparingLong(Event::getSequence);
 
@@ -37,9 +40,9 @@ public final class NewestEvents {
         return List.copyOf(events);
     }
 
-    /** Whether an event from that time could still be among the newest. */
-    synchronized boolean hasRoomFor(Instant time) {
-        return events.size() < limit || !time.isBefore(time(events.first()));
+    /** Returns the time before which no event can be among the newest; empty while there is room for any. */
+    public synchronized Optional<Instant> cutOff() {
+        return events.size() < limit ? Optional.empty() : Optional.of(time(events.first()));
     }
 
     static Instant time(Event event) {
