@@ -8,6 +8,7 @@ import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
+import io.drover.proto.v1.VmState;
 import io.grpc.ChannelCredentials;
 import io.grpc.InsecureChannelCredentials;
 import java.time.Duration;
@@ -61,5 +62,11 @@ final class Client implements AutoCloseable {
     @Override
     public void close() {
         client.close();
+    }
+
+    static long runningVms(GetStatusResponse status) {
+        return status.getVmsList().stream()
+                .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
+                .count();
     }
 }

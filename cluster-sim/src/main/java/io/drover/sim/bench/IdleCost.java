@@ -6,7 +6,6 @@ import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
-import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
@@ -22,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -137,12 +135,12 @@ record IdleCost(
                     "vm/create?recovers=false&vm=" + EmulatedHosts.spec(i).name() + "&mib=" + (MEMORY >> 20)
                             + "&host=hv" + (i % hosts + 1));
         }
-        ExecutorService callers = Executors.newFixedThreadPool(BATCH);
+
         try (Client client = cluster.client()) {
             int failures = 0;
             for (List<Integer> batch = missing(client, total); !batch.isEmpty(); batch = missing(client, total)) {
                 try {
-                    add(client, batch, callers);
+                    add(client, batch);
                 } catch (CompletionException | StatusRuntimeException e) {
                     // A host that is slow to report takes no VMs for a moment.
                     if (++failures > FAILED_BATCHES_MAX) {
@@ -151,8 +149,6 @@ record IdleCost(
                     Waits.pass(LOOK);
                 }
             }
-        } finally {
-            callers.shutdownNow();
         }
     }
 
@@ -166,28 +162,21 @@ record IdleCost(
                 .toList();
     }
 
-    /** The requests share one survey of the hosts, and the wait for their reports. */
-    private void add(Client client, List<Integer> batch, ExecutorService callers) {
+    /** Lists the VMs first, because release 0.5.0 would otherwise survey the hosts for each request. */
+    private void add(Client client, List<Integer> batch) {
         var unused = client.calls().discoverVms(DiscoverVmsRequest.getDefaultInstance());
-        List<CompletableFuture<Void>> answers = new ArrayList<>();
-        for (int i : batch) {
-            var vm = HypervBenchCluster.spec(EmulatedHosts.spec(i), MEMORY, VmPriority.VM_PRIORITY_MEDIUM);
-            answers.add(CompletableFuture.runAsync(() -> client.add(vm, "node" + (i % hosts + 1)), callers));
-        }
-        CompletableFuture.allOf(answers.toArray(CompletableFuture<?>[]::new)).join();
+        ManyCalls.run(batch.size(), index -> {
+            int number = batch.get(index);
+            client.add(
+                    HypervBenchCluster.spec(EmulatedHosts.spec(number), MEMORY, VmPriority.VM_PRIORITY_MEDIUM),
+                    "node" + (number % hosts + 1));
+        });
     }
 
     /** Waits until all VMs run, and returns the coordinator. */
     private String awaitVms(BenchCluster cluster, int vms) throws IOException {
         try (Client client = cluster.client()) {
-            Waits.until(
-                    "all VMs run",
-                    LOOK,
-                    LIMIT,
-                    () -> client.status().getVmsList().stream()
-                                    .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
-                                    .count()
-                            == (long) hosts * vms);
+            Waits.until("all VMs run", LOOK, LIMIT, () -> Client.runningVms(client.status()) == (long) hosts * vms);
             return client.status().getCoordinator();
         }
     }

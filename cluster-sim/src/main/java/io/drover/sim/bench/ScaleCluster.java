@@ -131,15 +131,18 @@ final class ScaleCluster implements AutoCloseable {
         return new Client(address(node, 0), DroverClient.credentials(credentials()));
     }
 
-    /** Runs a drover command against a node, and discards its output. */
-    void command(String node, String arguments) throws IOException, InterruptedException {
+    /** Runs a drover command against a node, discards its output, and requires an exit code. */
+    void command(String node, String arguments, int exitCode) throws IOException, InterruptedException {
         ProcessBuilder builder = BenchCluster.command(program, folder, List.of(arguments.split(" ", -1)));
         builder.environment().put("DROVER_AGENTS", address(node, 0));
         builder.environment().put("DROVER_CREDENTIALS", credentials().toString());
-        BenchCluster.run(
-                builder.redirectOutput(ProcessBuilder.Redirect.DISCARD),
-                folder.resolve("commands.log"),
-                Duration.ofMinutes(2));
+        Process process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                .redirectError(ProcessBuilder.Redirect.appendTo(
+                        folder.resolve("commands.log").toFile()))
+                .start();
+        if (process.waitFor() != exitCode) {
+            throw new IOException("drover " + arguments + " ended with " + process.exitValue());
+        }
     }
 
     void startVoters() throws IOException {
@@ -159,6 +162,9 @@ final class ScaleCluster implements AutoCloseable {
                     "shared",
                     new ProcessBuilder(new ArrayList<>(JavaCommand.of(
                             List.of(
+
+                                    // Each agent would have network threads of its own.
+                                    "-Dio.grpc.netty.shaded.io.netty.eventLoopThreads=" + 2 * files.size(),
                                     "-Xms2g",
                                     "-Xmx6g",
                                     "-Xmn768m",

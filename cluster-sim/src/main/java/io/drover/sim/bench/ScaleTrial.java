@@ -12,7 +12,6 @@ import io.drover.proto.v1.ListEventsRequest;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
-import io.drover.proto.v1.VmState;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
@@ -26,12 +25,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
-import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -114,23 +109,22 @@ final class ScaleTrial {
 
     private void addVms() throws IOException {
         try (Client client = cluster.client(status.getCoordinator())) {
-            inParallel(
-                    32,
+            ManyCalls.addVms(
+                    client,
+                    cluster.nodes().size(),
                     vms.size(),
-                    number -> client.add(
-                            VmSpec.newBuilder()
-                                    .setName(vms.get(number))
-                                    .setMemory(128L << 20)
-                                    .setCpus(1)
-                                    // Without it, each addition would search all hosts for the VM.
-                                    .setBootImage("/guest.img")
-                                    .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
-                                    .setLiveMigratable(true)
-                                    .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
-                                    .setMaxRestarts(3)
-                                    .setMaxRelocates(3)
-                                    .build(),
-                            cluster.nodes().get(number % cluster.nodes().size())));
+                    number -> VmSpec.newBuilder()
+                            .setName(vms.get(number))
+                            .setMemory(128L << 20)
+                            .setCpus(1)
+                            // That describes a new VM, which no host has yet.
+                            .setBootImage("/guest.img")
+                            .setPriority(VmPriority.VM_PRIORITY_MEDIUM)
+                            .setLiveMigratable(true)
+                            .setFailback(FailbackMode.FAILBACK_MODE_POLICY)
+                            .setMaxRestarts(3)
+                            .setMaxRelocates(3)
+                            .build());
         }
         awaitRunning();
     }
@@ -167,8 +161,10 @@ final class ScaleTrial {
             time("call " + query.getKey() + ", first", query.getValue()::run);
             time("call " + query.getKey() + ", again", query.getValue()::run);
         }
-        for (String command : List.of("status", "incident", "availability " + vms.get(1), "availability --csv")) {
-            time("drover " + command, () -> cluster.command(asked, command));
+        // A host is down, so the cluster is degraded.
+        time("drover status", () -> cluster.command(asked, "status", 1));
+        for (String command : List.of("incident", "availability " + vms.get(1), "availability --csv")) {
+            time("drover " + command, () -> cluster.command(asked, command, 0));
         }
     }
 
@@ -218,7 +214,7 @@ final class ScaleTrial {
     private void flood(Client client) throws IOException {
         List<Runnable> queries = List.copyOf(queries(client).values());
         AtomicInteger failed = new AtomicInteger();
-        inParallel(QUERIES_AT_ONCE, QUERIES_AT_ONCE, number -> {
+        ManyCalls.run(QUERIES_AT_ONCE, number -> {
             try {
                 queries.get(number % queries.size()).run();
             } catch (StatusRuntimeException e) {
@@ -226,18 +222,6 @@ final class ScaleTrial {
             }
         });
         figures.add("queries refused or timed out", failed.get(), "");
-    }
-
-    private static void inParallel(int threads, int count, IntConsumer task) {
-        ExecutorService pool = Executors.newFixedThreadPool(threads);
-        try {
-            IntStream.range(0, count)
-                    .mapToObj(number -> CompletableFuture.runAsync(() -> task.accept(number), pool))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        } finally {
-            pool.shutdownNow();
-        }
     }
 
     private void awaitEmpty(String node) {
@@ -264,10 +248,7 @@ final class ScaleTrial {
     }
 
     private boolean areRunning() {
-        return status.getVmsList().stream()
-                        .filter(vm -> vm.getState() == VmState.VM_STATE_RUNNING)
-                        .count()
-                == vms.size();
+        return Client.runningVms(status) == vms.size();
     }
 
     private void await(String what, BooleanSupplier isSo) {

@@ -14,7 +14,6 @@ import java.io.DataInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.ArrayDeque;
-import java.util.Collection;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -36,6 +35,9 @@ public final class CodeInMemory {
 
     /** Matches class names in field and method descriptors. */
     private static final Pattern TYPE = Pattern.compile("L([\\w/$]+)[;<]");
+
+    /** Classes stay loaded, so a process follows the same ones only once. */
+    private static final Set<List<Class<?>>> FOLLOWED = new HashSet<>();
 
     private final Predicate<String> isWanted;
     private final Set<String> seen = new HashSet<>();
@@ -80,7 +82,10 @@ public final class CodeInMemory {
      *
      * @param isWanted filters by full name; rejected classes are neither loaded nor followed
      */
-    private static void load(Collection<Class<?>> first, Predicate<String> isWanted) {
+    private static synchronized void load(List<Class<?>> first, Predicate<String> isWanted) {
+        if (!FOLLOWED.add(first)) {
+            return;
+        }
         CodeInMemory code = new CodeInMemory(isWanted);
         first.forEach(each -> code.load(each.getName(), each.getClassLoader()));
         for (Class<?> next = code.unread.poll(); next != null; next = code.unread.poll()) {
