@@ -19,7 +19,8 @@ import java.util.Optional;
  * <ul>
  *   <li>{@code DOWN}: its incarnation is fenced, or it left, or it never joined.
  *   <li>{@code ISOLATED}: it is being fenced; or it has a session but its report is overdue; or it is {@link Suspicion
- *       suspected}; or it has not reported for {@link #SILENCE}; or it reports but has had no session for that long.
+ *       suspected}; or it has not reported for {@link #SILENCE}, or has told the voters why it does not; or it
+ *       reports but has had no session for that long.
  *       Its VMs are left alone, because nothing proves that they have stopped.
  *   <li>{@code JOINING}: it has a session and is within the one lease allowed for its first report in this incarnation
  *       or to this coordinator; or it reports that it holds no lease.
@@ -82,9 +83,13 @@ public final class NodeStates {
 
     private static boolean isIsolated(NodeView node, ClusterView view) {
         return !isHeard(node, view.now())
-                || Suspicion.of(node, view).isPresent()
-                || sessionless(node, view).compareTo(SILENCE) >= 0;
-    }
+                || Suspicion.of(node, view).isPresent() || hasStoppedReporting(node, view) || sessionless(node, view).compareTo(SILENCE) >= 0; }
+
+/** A watchdog process that renews for a dead agent ends the suspicion, but does not bring the node back. */
+private static boolean hasStoppedReporting(NodeView node, ClusterView view) {
+Instant overdue = view.now().minus(view.settings().failover().suspectAfter());
+return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent() && SignsOfLife.trouble(node, view).isPresent();
+}
 
     /** Returns how long a node has had no session with the coordination service, or zero if it has one. */
     public static Duration sessionless(NodeView node, ClusterView view) {
@@ -221,7 +226,7 @@ public final class NodeStates {
         } else if (Suspicion.of(node, view).isPresent()) {
             return "is suspected to have failed";
         }
-        return isHeard(node, view.now()) ? "is not connected to ZooKeeper" : "is unresponsive";
+        return isHeard(node, view.now()) && !hasStoppedReporting(node, view) ? "is not connected to ZooKeeper" : "is unresponsive";
     }
 
     /** Returns why a node is isolated, with figures, worded to follow the node's name. */
@@ -238,8 +243,7 @@ public final class NodeStates {
         if (suspicion.isPresent()) {
             return "is suspected to have failed: " + suspicion.get().why();
         }
-        if (isHeard(node, view.now())) {
-            return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
+        if (isHeard(node, view.now()) && !hasStoppedReporting(node, view)) { return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
         }
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
         return renewed.filter(age -> age.compareTo(SILENCE) < 0)

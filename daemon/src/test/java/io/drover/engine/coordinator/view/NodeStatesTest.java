@@ -1,5 +1,8 @@
 package io.drover.engine.coordinator.view;
 
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.RenewalSeen;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
@@ -231,4 +234,17 @@ class NodeStatesTest {
         cluster.put(cluster.node("hv1").withFencing(FencingState.FENCING, ""));
         assertThat(why.get()).startsWith("is being fenced: ");
     }
+
+@ParameterizedTest
+@CsvSource({"3s, '', UP", "3s, its agent has ended, ISOLATED", "1s, its agent has ended, UP"})
+void renewalsOfTheWatchdogProcessDoNotMakeANodeUp(String heard, String trouble, NodeState state) {
+NodeId voter = new NodeId("hv2");
+RenewalSeen renewal = new RenewalSeen(NODE, 1, Duration.ZERO, new RenewalNote(trouble, HealthLevel.HEALTHY, Optional.empty()));
+NodeReport report = UsualReport.of(voter, 1).lease(UsualReport.LEASE.withRenewals(List.of(renewal))).build();
+NodeView node = node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, heard);
+NodeView other = new NodeView(NodeRecord.unseen(voter, true), Optional.empty(), Optional.of(new NodeView.Heard(report, NOW)));
+ClusterView view = new ClusterView(3, NOW.minusSeconds(3600), NOW, ClusterSettings.UNSTORED, new TreeMap<>(Map.of(NODE, node, voter, other)), new TreeMap<>(), new TreeMap<>(), VoterSet.NONE.with(voter), new TreeMap<>());
+
+assertThat(NodeStates.of(node, view)).isEqualTo(state);
+}
 }
