@@ -97,7 +97,7 @@ public final class ReleaseEstimate {
 
     /** Returns the current estimate. */
     ReleaseTime now() {
-        return measured().busy(slowestLook);
+        return measured().busy(slowestLook, guests);
     }
 
     /**

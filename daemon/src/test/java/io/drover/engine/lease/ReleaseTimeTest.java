@@ -1,5 +1,7 @@
 package io.drover.engine.lease;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.lease.ReleaseTime.Measured;
@@ -152,14 +154,14 @@ class ReleaseTimeTest {
     void hostThatIsSlowToTellOfItsGuestsIsAsSlowInLettingGoOfThem() {
         Duration poll = Duration.ofMillis(100);
 
-        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(poll).pausing())
+        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(poll, 1).pausing())
                 .isEqualTo(Duration.ofMillis(500 + 3 * 100));
-        assertThat(ReleaseTime.NONE.busy(poll)).as("there are none").isEqualTo(ReleaseTime.NONE);
+        assertThat(ReleaseTime.NONE.busy(poll, 0)).as("there are none").isEqualTo(ReleaseTime.NONE);
     }
 
     @Test
     void oneSlowPollLeavesHalfABlipUntilTheVotersPromiseMore() {
-        ReleaseTime busy = ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(Duration.ofSeconds(5));
+        ReleaseTime busy = ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(Duration.ofSeconds(5), 1);
         LeaseHolder holder = new LeaseHolder(1, LeaseTerms.DEFAULTS, VoterSet.NONE.with(VOTER));
         holder.releaseTakes(busy);
 
@@ -180,4 +182,10 @@ class ReleaseTimeTest {
 
         assertThat(Duration.ofNanos(holder.endsAt() - holder.pausesAt())).isGreaterThan(Duration.ofSeconds(2));
     }
+
+@ParameterizedTest
+@CsvSource({"100, 30, 2075", "100, 300, 9600", "100, 2000, 15000", "1000, 300, 16385"})
+void fullHostWithSlowPollsAllowsMoreTimeForEachGuest(int guests, long pollMillis, long pausingMillis) {
+assertThat(ReleaseTime.of(guests, UNKNOWN, UNKNOWN).busy(Duration.ofMillis(pollMillis), guests).pausing()).hasMillis(pausingMillis);
+}
 }
