@@ -231,9 +231,9 @@ class EventReplicationTest {
         IntStream.range(0, 600).forEach(number -> a.log("event " + number));
         b.awaitStored(600);
         Member c = new Member("c", "c");
-c.awaitStored(600);
-a.stop();
-c.log("event not yet copied");
+        c.awaitStored(600);
+        a.stop();
+        c.log("event not yet copied");
 
         assertThat(b.list(ListEventsRequest.newBuilder().setLimit(10_000))).hasSize(601);
         assertThat(b.list(ListEventsRequest.newBuilder().setWords("event").setLimit(2)))

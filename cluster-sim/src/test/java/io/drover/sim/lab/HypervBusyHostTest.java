@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.NoSuchElementException;
 import org.junit.jupiter.api.Tag;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.parallel.Isolated;
 @Isolated("it keeps all processors busy")
 class HypervBusyHostTest {
     private static final int VMS = 100;
+    private static final Path OUTPUT = Path.of("target", "busy-host.txt");
     private static final int LOOPS = Integer.getInteger("drover.busy.loops", 8);
     private static final Duration BUSY = Duration.ofSeconds(Long.getLong("drover.busy.seconds", 30));
 
@@ -54,7 +56,8 @@ class HypervBusyHostTest {
             clusters.closeLater(loop::destroyForcibly);
         }
         Waits.pass(BUSY);
-        assertThat(stateChanges()).as(cluster::story).isEmpty();
+        List<String> changes = stateChanges();
+        assertThat(changes).as(cluster::story).isEmpty();
 
         isolateUntilNoGuestRuns();
 
@@ -62,6 +65,21 @@ class HypervBusyHostTest {
         GuestTicks truth = cluster.truth();
         assertThat(truth.doubles()).isEmpty();
         assertThat(truth.vms()).hasSize(VMS).allMatch(vm -> truth.restarts(vm) == 0, "was not restarted");
+        Files.writeString(
+                OUTPUT,
+                String.format(
+                        Locale.ROOT,
+                        """
+        $ deploy/test HypervBusyHostTest -Ddrover.busy.seconds=%d -Ddrover.busy.loops=%d
+        VMs on the host                  %d
+        state changes under load         %d
+        restarts after the isolation     %d
+        """,
+                        BUSY.toSeconds(),
+                        LOOPS,
+                        truth.vms().size(),
+                        changes.size(),
+                        truth.vms().stream().mapToLong(truth::restarts).sum()));
     }
 
     /** Replaces {@code setsid}. Linux may give each session an equal share, which would shield the agents from the loops. */

@@ -26,14 +26,14 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     /** The sequential calls needed to change a guest's state. Each takes about as long as polling all guests. */
     private static final int CALLS = 3;
 
-/** The calls for this many guests take about as long as one poll on a host that is short of processor time. */
-private static final int GUESTS_PER_POLL = 3;
+    /** The calls for this many guests take about as long as one poll on a host that is short of processor time. */
+    private static final int GUESTS_PER_POLL = 3;
 
-/** With more guests, the poll itself grows with their number. */
-private static final int POLLS_MAX = 32;
+    /** With more guests, the poll itself grows with their number. */
+    private static final int POLLS_MAX = 32;
 
-/** Limits how much one very slow poll can delay the host's failover. */
-private static final Duration FURTHER_IF_BUSY = FURTHER.multipliedBy(10);
+    /** Limits how much one very slow poll can delay the host's failover. */
+    private static final Duration FURTHER_IF_BUSY = FURTHER.multipliedBy(10);
 
     /**
      * The last measured time to pause or turn off guests.
@@ -111,11 +111,14 @@ private static final Duration FURTHER_IF_BUSY = FURTHER.multipliedBy(10);
 
     /** Adjusts for a host that currently takes this long to list its guests, and will be as slow to pause them. */
     public ReleaseTime busy(Duration poll, int guests) {
-if (pausing.isZero()) { return this; }
-Duration inParallel = pausing.plusNanos(poll.toNanos() * CALLS);
-Duration inTurn = Duration.ofNanos(Math.min(poll.toNanos() * Math.min(guests / GUESTS_PER_POLL, POLLS_MAX), FURTHER_IF_BUSY.toNanos() * guests));
-return new ReleaseTime(TimeOrder.longer(inParallel, inTurn), turningOff);
-}
+        if (pausing.isZero()) {
+            return this;
+        }
+        Duration inParallel = pausing.plusNanos(poll.toNanos() * CALLS);
+        Duration inTurn = Duration.ofNanos(Math.min(
+                poll.toNanos() * Math.min(guests / GUESTS_PER_POLL, POLLS_MAX), FURTHER_IF_BUSY.toNanos() * guests));
+        return new ReleaseTime(TimeOrder.longer(inParallel, inTurn), turningOff);
+    }
 
     /** Returns the maximum of each component. */
     public ReleaseTime orLonger(ReleaseTime other) {

@@ -1,7 +1,5 @@
 package io.drover.engine.lease;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.lease.ReleaseTime.Measured;
@@ -14,6 +12,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** When a host begins to let go, by what it needs for that. */
 class ReleaseTimeTest {
@@ -183,9 +183,12 @@ class ReleaseTimeTest {
         assertThat(Duration.ofNanos(holder.endsAt() - holder.pausesAt())).isGreaterThan(Duration.ofSeconds(2));
     }
 
-@ParameterizedTest
-@CsvSource({"100, 30, 2075", "100, 300, 9600", "100, 2000, 15000", "1000, 300, 16385"})
-void fullHostWithSlowPollsAllowsMoreTimeForEachGuest(int guests, long pollMillis, long pausingMillis) {
-assertThat(ReleaseTime.of(guests, UNKNOWN, UNKNOWN).busy(Duration.ofMillis(pollMillis), guests).pausing()).hasMillis(pausingMillis);
-}
+    @ParameterizedTest
+    @CsvSource({"100, 30, 2075", "100, 300, 9600", "100, 2000, 15000", "1000, 300, 16385"})
+    void fullHostWithSlowPollsAllowsMoreTimeForEachGuest(int guests, long pollMillis, long pausingMillis) {
+        assertThat(ReleaseTime.of(guests, UNKNOWN, UNKNOWN)
+                        .busy(Duration.ofMillis(pollMillis), guests)
+                        .pausing())
+                .hasMillis(pausingMillis);
+    }
 }

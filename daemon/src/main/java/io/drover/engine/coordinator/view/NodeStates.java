@@ -83,13 +83,17 @@ public final class NodeStates {
 
     private static boolean isIsolated(NodeView node, ClusterView view) {
         return !isHeard(node, view.now())
-                || Suspicion.of(node, view).isPresent() || hasStoppedReporting(node, view) || sessionless(node, view).compareTo(SILENCE) >= 0; }
+                || Suspicion.of(node, view).isPresent()
+                || hasStoppedReporting(node, view)
+                || sessionless(node, view).compareTo(SILENCE) >= 0;
+    }
 
-/** A watchdog process that renews for a dead agent ends the suspicion, but does not bring the node back. */
-private static boolean hasStoppedReporting(NodeView node, ClusterView view) {
-Instant overdue = view.now().minus(view.settings().failover().suspectAfter());
-return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent() && SignsOfLife.trouble(node, view).isPresent();
-}
+    /** A watchdog process that renews for a dead agent ends the suspicion, but does not bring the node back. */
+    private static boolean hasStoppedReporting(NodeView node, ClusterView view) {
+        Instant overdue = view.now().minus(view.settings().failover().suspectAfter());
+        return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent()
+                && SignsOfLife.trouble(node, view).isPresent();
+    }
 
     /** Returns how long a node has had no session with the coordination service, or zero if it has one. */
     public static Duration sessionless(NodeView node, ClusterView view) {
@@ -226,7 +230,9 @@ return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent() && Sign
         } else if (Suspicion.of(node, view).isPresent()) {
             return "is suspected to have failed";
         }
-        return isHeard(node, view.now()) && !hasStoppedReporting(node, view) ? "is not connected to ZooKeeper" : "is unresponsive";
+        return isHeard(node, view.now()) && !hasStoppedReporting(node, view)
+                ? "is not connected to ZooKeeper"
+                : "is unresponsive";
     }
 
     /** Returns why a node is isolated, with figures, worded to follow the node's name. */
@@ -243,7 +249,8 @@ return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent() && Sign
         if (suspicion.isPresent()) {
             return "is suspected to have failed: " + suspicion.get().why();
         }
-        if (isHeard(node, view.now()) && !hasStoppedReporting(node, view)) { return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
+        if (isHeard(node, view.now()) && !hasStoppedReporting(node, view)) {
+            return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
         }
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
         return renewed.filter(age -> age.compareTo(SILENCE) < 0)

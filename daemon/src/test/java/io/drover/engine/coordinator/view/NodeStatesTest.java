@@ -1,8 +1,5 @@
 package io.drover.engine.coordinator.view;
 
-import io.drover.model.node.RenewalNote;
-import io.drover.model.node.RenewalSeen;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
@@ -17,12 +14,15 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.ProbeStatus;
+import io.drover.model.node.RenewalNote;
+import io.drover.model.node.RenewalSeen;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Supplier;
@@ -235,16 +235,29 @@ class NodeStatesTest {
         assertThat(why.get()).startsWith("is being fenced: ");
     }
 
-@ParameterizedTest
-@CsvSource({"3s, '', UP", "3s, its agent has ended, ISOLATED", "1s, its agent has ended, UP"})
-void renewalsOfTheWatchdogProcessDoNotMakeANodeUp(String heard, String trouble, NodeState state) {
-NodeId voter = new NodeId("hv2");
-RenewalSeen renewal = new RenewalSeen(NODE, 1, Duration.ZERO, new RenewalNote(trouble, HealthLevel.HEALTHY, Optional.empty()));
-NodeReport report = UsualReport.of(voter, 1).lease(UsualReport.LEASE.withRenewals(List.of(renewal))).build();
-NodeView node = node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, heard);
-NodeView other = new NodeView(NodeRecord.unseen(voter, true), Optional.empty(), Optional.of(new NodeView.Heard(report, NOW)));
-ClusterView view = new ClusterView(3, NOW.minusSeconds(3600), NOW, ClusterSettings.UNSTORED, new TreeMap<>(Map.of(NODE, node, voter, other)), new TreeMap<>(), new TreeMap<>(), VoterSet.NONE.with(voter), new TreeMap<>());
+    @ParameterizedTest
+    @CsvSource({"3s, '', UP", "3s, its agent has ended, ISOLATED", "1s, its agent has ended, UP"})
+    void renewalsOfTheWatchdogProcessDoNotMakeANodeUp(String heard, String trouble, NodeState state) {
+        NodeId voter = new NodeId("hv2");
+        RenewalSeen renewal = new RenewalSeen(
+                NODE, 1, Duration.ZERO, new RenewalNote(trouble, HealthLevel.HEALTHY, Optional.empty()));
+        NodeReport report = UsualReport.of(voter, 1)
+                .lease(UsualReport.LEASE.withRenewals(List.of(renewal)))
+                .build();
+        NodeView node = node(1, FencingState.CLEAR, NodeMode.ACTIVE, true, heard);
+        NodeView other = new NodeView(
+                NodeRecord.unseen(voter, true), Optional.empty(), Optional.of(new NodeView.Heard(report, NOW)));
+        ClusterView view = new ClusterView(
+                3,
+                NOW.minusSeconds(3600),
+                NOW,
+                ClusterSettings.UNSTORED,
+                new TreeMap<>(Map.of(NODE, node, voter, other)),
+                new TreeMap<>(),
+                new TreeMap<>(),
+                VoterSet.NONE.with(voter),
+                new TreeMap<>());
 
-assertThat(NodeStates.of(node, view)).isEqualTo(state);
-}
+        assertThat(NodeStates.of(node, view)).isEqualTo(state);
+    }
 }
