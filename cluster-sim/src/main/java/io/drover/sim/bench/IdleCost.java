@@ -1,11 +1,13 @@
 package io.drover.sim.bench;
 
+import io.drover.sim.hyperv.host.VmTemplate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmSpec;
 import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.lab.Waits;
@@ -40,8 +42,7 @@ record IdleCost(
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final long MEMORY = 512L << 20;
-    private static final int BATCH = 100;
-    private static final int FAILED_BATCHES_MAX = 10;
+    
 
     private record Row(String build, String role, ProcessHandle agent) {}
 
@@ -137,41 +138,14 @@ record IdleCost(
         }
 
         try (Client client = cluster.client()) {
-            int failures = 0;
-            for (List<Integer> batch = missing(client, total); !batch.isEmpty(); batch = missing(client, total)) {
-                try {
-                    add(client, batch);
-                } catch (CompletionException | StatusRuntimeException e) {
-                    // A host that is slow to report takes no VMs for a moment.
-                    if (++failures > FAILED_BATCHES_MAX) {
-                        throw e;
-                    }
-                    Waits.pass(LOOK);
-                }
-            }
-        }
-    }
+            ManyCalls.addVms(client, hosts, total, number -> describe(EmulatedHosts.spec(number)));
+} }
 
-    private static List<Integer> missing(Client client, int total) {
-        Set<String> added =
-                client.status().getVmsList().stream().map(VmStatus::getName).collect(Collectors.toSet());
-        return IntStream.range(0, total)
-                .filter(i -> !added.contains(EmulatedHosts.spec(i).name()))
-                .limit(BATCH)
-                .boxed()
-                .toList();
-    }
-
-    /** Lists the VMs first, because release 0.5.0 would otherwise survey the hosts for each request. */
-    private void add(Client client, List<Integer> batch) {
-        var unused = client.calls().discoverVms(DiscoverVmsRequest.getDefaultInstance());
-        ManyCalls.run(batch.size(), index -> {
-            int number = batch.get(index);
-            client.add(
-                    HypervBenchCluster.spec(EmulatedHosts.spec(number), MEMORY, VmPriority.VM_PRIORITY_MEDIUM),
-                    "node" + (number % hosts + 1));
-        });
-    }
+/** With its configuration file named, a VM is added without a survey of the host. */
+private static VmSpec describe(VmTemplate vm) {
+return HypervBenchCluster.spec(vm, MEMORY, VmPriority.VM_PRIORITY_MEDIUM).toBuilder()
+.setDefinition(vm.folder() + "\\Virtual Machines\\" + vm.id() + ".vmcx").build();
+}
 
     /** Waits until all VMs run, and returns the coordinator. */
     private String awaitVms(BenchCluster cluster, int vms) throws IOException {

@@ -14,15 +14,16 @@ import java.util.stream.IntStream;
 
 /** Calls a real cluster from many threads at once. Blocks. */
 final class ManyCalls {
-    private static final int THREADS = 100;
+    /** The coordinator stores one request after the other, so more would only wait. */
+private static final int ADDED_AT_ONCE = 16;
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(3);
 
     private ManyCalls() {}
 
     /** Runs a task for each number from 0 to below the count. */
-    static void run(int count, IntConsumer task) {
-        ExecutorService pool = Executors.newFixedThreadPool(THREADS);
+    static void run(int threads, int count, IntConsumer task) {
+        ExecutorService pool = Executors.newFixedThreadPool(threads);
         try {
             IntStream.range(0, count)
                     .mapToObj(number -> CompletableFuture.runAsync(() -> task.accept(number), pool))
@@ -35,7 +36,7 @@ final class ManyCalls {
 
     /** Adds VMs to the nodes node1, node2 and so on, in turn. */
     static void addVms(Client client, int nodes, int count, IntFunction<VmSpec> vms) {
-        run(count, number -> {
+        run(ADDED_AT_ONCE, count, number -> {
             VmSpec vm = vms.apply(number);
             String node = "node" + (number % nodes + 1);
             Waits.until(node + " takes " + vm.getName(), RETRY, LIMIT, () -> isAdded(client, vm, node));

@@ -214,7 +214,7 @@ final class ScaleTrial {
     private void flood(Client client) throws IOException {
         List<Runnable> queries = List.copyOf(queries(client).values());
         AtomicInteger failed = new AtomicInteger();
-        ManyCalls.run(QUERIES_AT_ONCE, number -> {
+        ManyCalls.run(QUERIES_AT_ONCE, QUERIES_AT_ONCE, number -> {
             try {
                 queries.get(number % queries.size()).run();
             } catch (StatusRuntimeException e) {
