@@ -23,17 +23,13 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     /** The most each extra guest adds. The calls run in parallel, but the host's processors are limited. */
     private static final Duration FURTHER = Duration.ofMillis(15);
 
+    /** The time for each guest while the hypervisor's service has to compete for the processors. */
+    private static final Duration EACH_IF_SATURATED = Duration.ofMillis(120);
+
+    private static final double SATURATED = 0.9;
+
     /** The sequential calls needed to change a guest's state. Each takes about as long as polling all guests. */
     private static final int CALLS = 3;
-
-    /** The calls for this many guests take about as long as one poll on a host that is short of processor time. */
-    private static final int GUESTS_PER_POLL = 3;
-
-    /** With more guests, the poll itself grows with their number. */
-    private static final int POLLS_MAX = 32;
-
-    /** Limits how much one very slow poll can delay the host's failover. */
-    private static final Duration FURTHER_IF_BUSY = FURTHER.multipliedBy(10);
 
     /**
      * The last measured time to pause or turn off guests.
@@ -110,14 +106,18 @@ public record ReleaseTime(Duration pausing, Duration turningOff) {
     }
 
     /** Adjusts for a host that currently takes this long to list its guests, and will be as slow to pause them. */
-    public ReleaseTime busy(Duration poll, int guests) {
-        if (pausing.isZero()) {
-            return this;
-        }
-        Duration inParallel = pausing.plusNanos(poll.toNanos() * CALLS);
-        Duration inTurn = Duration.ofNanos(Math.min(
-                poll.toNanos() * Math.min(guests / GUESTS_PER_POLL, POLLS_MAX), FURTHER_IF_BUSY.toNanos() * guests));
-        return new ReleaseTime(TimeOrder.longer(inParallel, inTurn), turningOff);
+    public ReleaseTime busy(Duration poll) {
+        return pausing.isZero() ? this : new ReleaseTime(pausing.plusNanos(poll.toNanos() * CALLS), turningOff);
+    }
+
+    /**
+     * Adjusts for the load of the host's processors. Polls do not reveal it, because a scheduler serves one short call
+     * promptly and delays a burst of them.
+     *
+     * @param load from 0 to 1; negative if unknown
+     */
+    public ReleaseTime underLoad(double load, int guests) {
+        return load >= SATURATED ? orLonger(new ReleaseTime(EACH_IF_SATURATED.multipliedBy(guests), turningOff)) : this;
     }
 
     /** Returns the maximum of each component. */

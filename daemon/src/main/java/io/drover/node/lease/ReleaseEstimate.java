@@ -19,6 +19,7 @@ public final class ReleaseEstimate {
 
     private final GuardPage page;
     private int guests;
+    private double processorLoad;
     private Duration slowestLook = Duration.ZERO;
     private Duration lastLook = Duration.ZERO;
     private Optional<Long> lastTurn = Optional.empty();
@@ -74,6 +75,11 @@ public final class ReleaseEstimate {
         lastTurn = Optional.of(nowNanos);
     }
 
+    /** Records the load of the processors that the hypervisor's service uses: from 0 to 1, or negative if unknown. */
+    public void processorLoadIs(double load) {
+        processorLoad = load;
+    }
+
     /** Records the time taken to pause a batch of guests. */
     void pausingTook(GuardPage.Taken taken) {
         if (!spansStall(taken)) {
@@ -97,7 +103,7 @@ public final class ReleaseEstimate {
 
     /** Returns the current estimate. */
     ReleaseTime now() {
-        return measured().busy(slowestLook, guests);
+        return measured().underLoad(processorLoad, guests).busy(slowestLook);
     }
 
     /**

@@ -154,14 +154,14 @@ class ReleaseTimeTest {
     void hostThatIsSlowToTellOfItsGuestsIsAsSlowInLettingGoOfThem() {
         Duration poll = Duration.ofMillis(100);
 
-        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(poll, 1).pausing())
+        assertThat(ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(poll).pausing())
                 .isEqualTo(Duration.ofMillis(500 + 3 * 100));
-        assertThat(ReleaseTime.NONE.busy(poll, 0)).as("there are none").isEqualTo(ReleaseTime.NONE);
+        assertThat(ReleaseTime.NONE.busy(poll)).as("there are none").isEqualTo(ReleaseTime.NONE);
     }
 
     @Test
     void oneSlowPollLeavesHalfABlipUntilTheVotersPromiseMore() {
-        ReleaseTime busy = ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(Duration.ofSeconds(5), 1);
+        ReleaseTime busy = ReleaseTime.of(1, UNKNOWN, UNKNOWN).busy(Duration.ofSeconds(5));
         LeaseHolder holder = new LeaseHolder(1, LeaseTerms.DEFAULTS, VoterSet.NONE.with(VOTER));
         holder.releaseTakes(busy);
 
@@ -184,10 +184,10 @@ class ReleaseTimeTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"100, 30, 2075", "100, 300, 9600", "100, 2000, 15000", "1000, 300, 16385"})
-    void fullHostWithSlowPollsAllowsMoreTimeForEachGuest(int guests, long pollMillis, long pausingMillis) {
+    @CsvSource({"100, 0.5, 1985", "100, 1, 12000", "100, -1, 1985", "100, NaN, 1985", "3, 1, 530", "0, 1, 0"})
+    void saturatedHostAllowsMoreTimeForEachGuest(int guests, double load, long pausingMillis) {
         assertThat(ReleaseTime.of(guests, UNKNOWN, UNKNOWN)
-                        .busy(Duration.ofMillis(pollMillis), guests)
+                        .underLoad(load, guests)
                         .pausing())
                 .hasMillis(pausingMillis);
     }
