@@ -1,15 +1,13 @@
 package io.drover.sim.bench;
 
-import io.drover.sim.hyperv.host.VmTemplate;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
-import io.drover.proto.v1.DiscoverVmsRequest;
 import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
-import io.drover.proto.v1.VmStatus;
 import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.host.VmTemplate;
 import io.drover.sim.lab.Waits;
 import io.grpc.StatusRuntimeException;
 import java.io.File;
@@ -21,15 +19,11 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 
 /**
  * Measures agents whose VMs run undisturbed. The builds run side by side, so that the machine's state affects them alike.
@@ -42,7 +36,6 @@ record IdleCost(
     private static final Duration LOOK = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final long MEMORY = 512L << 20;
-    
 
     private record Row(String build, String role, ProcessHandle agent) {}
 
@@ -139,13 +132,15 @@ record IdleCost(
 
         try (Client client = cluster.client()) {
             ManyCalls.addVms(client, hosts, total, number -> describe(EmulatedHosts.spec(number)));
-} }
+        }
+    }
 
-/** With its configuration file named, a VM is added without a survey of the host. */
-private static VmSpec describe(VmTemplate vm) {
-return HypervBenchCluster.spec(vm, MEMORY, VmPriority.VM_PRIORITY_MEDIUM).toBuilder()
-.setDefinition(vm.folder() + "\\Virtual Machines\\" + vm.id() + ".vmcx").build();
-}
+    /** With its configuration file named, a VM is added without a survey of the host. */
+    private static VmSpec describe(VmTemplate vm) {
+        return HypervBenchCluster.spec(vm, MEMORY, VmPriority.VM_PRIORITY_MEDIUM).toBuilder()
+                .setDefinition(vm.folder() + "\\Virtual Machines\\" + vm.id() + ".vmcx")
+                .build();
+    }
 
     /** Waits until all VMs run, and returns the coordinator. */
     private String awaitVms(BenchCluster cluster, int vms) throws IOException {

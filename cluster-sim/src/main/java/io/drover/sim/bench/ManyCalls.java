@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 /** Calls a real cluster from many threads at once. Blocks. */
 final class ManyCalls {
     /** The coordinator stores one request after the other, so more would only wait. */
-private static final int ADDED_AT_ONCE = 16;
+    private static final int ADDED_AT_ONCE = 16;
+
     private static final Duration RETRY = Duration.ofSeconds(2);
     private static final Duration LIMIT = Duration.ofMinutes(3);
 

@@ -129,8 +129,15 @@ final class ScaleTrial {
         awaitRunning();
     }
 
+    /** Takes the last node that has its share of the VMs. One that was slow in the cold start has lost them. */
     private void drain() throws IOException {
-        String node = cluster.nodes().get(cluster.nodes().size() - 1);
+        String node = cluster.nodes().stream()
+                .filter(each -> !each.equals(status.getCoordinator())
+                        && guestFiles(each).length
+                                >= vms.size() / cluster.nodes().size())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+        figures.add("VMs on the host to drain", guestFiles(node).length, "");
         try (Client client = cluster.client(asked)) {
             var unused = client.calls()
                     .drainNode(DrainNodeRequest.newBuilder()
