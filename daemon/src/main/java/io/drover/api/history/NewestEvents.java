@@ -14,9 +14,7 @@ import java.util.TreeSet;
  * of its journal in a power cut. Thread-safe.
  */
 public final class NewestEvents {
-    private static final Comparator<Event> OLDEST_FIRST = Comparator.comparingLong(
-                    (Event event) -> event.getAt().getSeconds())
-            .thenComparingInt(event -> event.getAt().getNanos())
+    private static final Comparator<Event> OLDEST_FIRST = Comparator.comparing(NewestEvents::time)
             .thenComparing(Event::getOrigin)
             .thenComparingLong(Event::getSequence);
 
