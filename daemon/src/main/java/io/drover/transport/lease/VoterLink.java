@@ -22,8 +22,9 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>When an answer is overdue, either the voter is busy or the connection is stuck in retransmission backoff after an
  * outage. A busy voter needs time and a stuck connection needs replacing, and the two cannot be told apart. So the
- * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. A voter that has been answering slowly gets more time before that, because handshakes from all
- * nodes would keep it busy. All calls to a voter are idempotent.
+ * main connection is kept, and calls are also sent over a spare one that is replaced after each timeout. A voter that
+ * has been answering slowly gets more time before that, because handshakes from all nodes would keep it busy. All calls
+ * to a voter are idempotent.
  */
 final class VoterLink {
     private final Connection main;
