@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.failover.PowerCycles;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.automatic.BalancePlanner;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.NodeId;
@@ -56,6 +57,7 @@ public final class IdleRounds {
      */
     private record Silence(
             boolean isOff,
+            boolean hasStoppedReporting,
             Optional<Boolean> isDue,
             boolean isSpared,
             boolean isPowerOffDue,
@@ -131,7 +133,12 @@ public final class IdleRounds {
                     ? Optional.of(new HostEvidence(view, node).liveness())
                     : Optional.empty();
             silences.add(new Silence(
-                    Suspicion.isOff(node, view), isDue, isSpared, PowerCycles.isUnrecorded(node, view), liveness));
+                    Suspicion.isOff(node, view),
+                    NodeStates.hasStoppedReporting(node, view),
+                    isDue,
+                    isSpared,
+                    PowerCycles.isUnrecorded(node, view),
+                    liveness));
         }
         return silences;
     }

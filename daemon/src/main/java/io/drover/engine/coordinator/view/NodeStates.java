@@ -88,8 +88,11 @@ public final class NodeStates {
                 || sessionless(node, view).compareTo(SILENCE) >= 0;
     }
 
-    /** A watchdog process that renews for a dead agent ends the suspicion, but does not bring the node back. */
-    private static boolean hasStoppedReporting(NodeView node, ClusterView view) {
+    /**
+     * Whether a node's report is overdue and its renewals say why. A watchdog process that renews for a dead agent ends
+     * the suspicion, but does not bring the node back.
+     */
+    public static boolean hasStoppedReporting(NodeView node, ClusterView view) {
         Instant overdue = view.now().minus(view.settings().failover().suspectAfter());
         return SignsOfLife.lastReport(node).filter(overdue::isAfter).isPresent()
                 && SignsOfLife.trouble(node, view).isPresent();
