@@ -1,7 +1,5 @@
 package io.drover.cli;
 
-import io.drover.coordination.Change;
-import io.drover.metrics.Labels;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.Descriptors.Descriptor;
