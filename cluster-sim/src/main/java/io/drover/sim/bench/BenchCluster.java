@@ -179,13 +179,18 @@ final class BenchCluster implements AutoCloseable {
     }
 
     static void run(ProcessBuilder builder, Path log, Duration limit) throws IOException, InterruptedException {
+        run(builder, log, limit, 0);
+    }
+
+    static void run(ProcessBuilder builder, Path log, Duration limit, int exitCode)
+            throws IOException, InterruptedException {
         Process process = builder.redirectError(ProcessBuilder.Redirect.appendTo(log.toFile()))
                 .start();
         if (!process.waitFor(limit.toSeconds(), TimeUnit.SECONDS)) {
             process.destroy();
             throw new IOException(builder.command() + " has not ended after " + limit.toSeconds() + " s");
         }
-        if (process.exitValue() != 0) {
+        if (process.exitValue() != exitCode) {
             throw new IOException(
                     builder.command() + " ended with " + process.exitValue() + ": " + Files.readString(log));
         }

@@ -24,10 +24,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** Real agents on three emulated Hyper-V hosts. All VMs run on one of them, which is not the coordinator's. */
@@ -115,15 +111,7 @@ final class HypervBenchCluster implements AutoCloseable {
         // Loading is not measured, so it gets more start slots and no delay.
         setStartSlots(CALLERS);
         // Each request is answered when its VM runs.
-        ExecutorService callers = Executors.newFixedThreadPool(CALLERS);
-        try {
-            IntStream.rangeClosed(1, setup.vms())
-                    .mapToObj(number -> CompletableFuture.runAsync(() -> add(number), callers))
-                    .toList()
-                    .forEach(CompletableFuture::join);
-        } finally {
-            callers.shutdownNow();
-        }
+        ManyCalls.run(CALLERS, setup.vms(), index -> add(index + 1));
         Waits.until(
                 "all VMs run on " + loaded + ", with their definitions on record",
                 Duration.ofSeconds(1),

@@ -136,13 +136,11 @@ final class ScaleCluster implements AutoCloseable {
         ProcessBuilder builder = BenchCluster.command(program, folder, List.of(arguments.split(" ", -1)));
         builder.environment().put("DROVER_AGENTS", address(node, 0));
         builder.environment().put("DROVER_CREDENTIALS", credentials().toString());
-        Process process = builder.redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                .redirectError(ProcessBuilder.Redirect.appendTo(
-                        folder.resolve("commands.log").toFile()))
-                .start();
-        if (process.waitFor() != exitCode) {
-            throw new IOException("drover " + arguments + " ended with " + process.exitValue());
-        }
+        BenchCluster.run(
+                builder.redirectOutput(ProcessBuilder.Redirect.DISCARD),
+                folder.resolve("commands.log"),
+                Duration.ofMinutes(2),
+                exitCode);
     }
 
     void startVoters() throws IOException {
