@@ -201,7 +201,7 @@ class DocumentsTest {
                 |---|---|---|
                 | nodes | %,d | records on a real ZooKeeper server; 8 real agents; more only in the simulator |
                 | VMs | %,d | unit tests of admission, paging and message size; 1,000 with real agents; the simulator |
-                | VMs on one node | %,d | a unit test; a real agent monitors 1,000 and fails over 100; the simulator fails over 1,000 |
+                | VMs on one node | %,d | a unit test; real agents monitor 1,000 and fail over 100; the simulator fails over 1,000 |
                 | rules | %,d | a unit test of admission |
                 | VM names in all rules | %,d | a unit test of admission |
                 | finished operations kept | %,d | a unit test |
