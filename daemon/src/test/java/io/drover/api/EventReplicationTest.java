@@ -47,6 +47,7 @@ import org.junit.jupiter.api.io.TempDir;
 class EventReplicationTest {
     private static final ClusterAccess UNUSED = (ClusterAccess) Proxy.newProxyInstance(
             ClusterAccess.class.getClassLoader(), new Class<?>[] {ClusterAccess.class}, (proxy, method, arguments) -> {
+                // Copying events must work without the cluster, so any call fails the test.
                 throw new UnsupportedOperationException(method.getName());
             });
 

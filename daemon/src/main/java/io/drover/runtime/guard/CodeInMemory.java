@@ -36,7 +36,7 @@ public final class CodeInMemory {
     /** Matches class names in field and method descriptors. */
     private static final Pattern TYPE = Pattern.compile("L([\\w/$]+)[;<]");
 
-    /** Classes stay loaded, so a process follows the same ones only once. */
+    /** Classes stay loaded, so agents that share a JVM need to follow them only once. */
     private static final Set<List<Class<?>>> FOLLOWED = new HashSet<>();
 
     private final Predicate<String> isWanted;

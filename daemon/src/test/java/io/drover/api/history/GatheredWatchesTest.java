@@ -56,6 +56,7 @@ class GatheredWatchesTest {
                         case "self" -> A;
                         case "peers" -> channels;
                         case "agent" -> Optional.ofNullable(channels.get((NodeId) arguments[0]));
+                        // Gathering must work without a coordinator, so any other call fails the test.
                         default -> throw new UnsupportedOperationException(method.getName());
                     }),
             () -> START);

@@ -82,10 +82,13 @@ public final class NodeStates {
     }
 
     private static boolean isIsolated(NodeView node, ClusterView view) {
-        return !isHeard(node, view.now())
+        return !isReporting(node, view)
                 || Suspicion.of(node, view).isPresent()
-                || hasStoppedReporting(node, view)
                 || sessionless(node, view).compareTo(SILENCE) >= 0;
+    }
+
+    private static boolean isReporting(NodeView node, ClusterView view) {
+        return isHeard(node, view.now()) && !hasStoppedReporting(node, view);
     }
 
     /**
@@ -233,9 +236,7 @@ public final class NodeStates {
         } else if (Suspicion.of(node, view).isPresent()) {
             return "is suspected to have failed";
         }
-        return isHeard(node, view.now()) && !hasStoppedReporting(node, view)
-                ? "is not connected to ZooKeeper"
-                : "is unresponsive";
+        return isReporting(node, view) ? "is not connected to ZooKeeper" : "is unresponsive";
     }
 
     /** Returns why a node is isolated, with figures, worded to follow the node's name. */
@@ -252,7 +253,7 @@ public final class NodeStates {
         if (suspicion.isPresent()) {
             return "is suspected to have failed: " + suspicion.get().why();
         }
-        if (isHeard(node, view.now()) && !hasStoppedReporting(node, view)) {
+        if (isReporting(node, view)) {
             return "has not been connected to ZooKeeper for " + Suspicion.seconds(sessionless(node, view));
         }
         Optional<Duration> renewed = SignsOfLife.lastRenewal(node, view).map(at -> Duration.between(at, view.now()));
