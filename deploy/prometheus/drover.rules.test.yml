@@ -83,6 +83,16 @@ tests:
           - {labels: '{alertname="DroverMaintenanceFailed"}', value: 1}
           - {labels: '{alertname="DroverUpdateMissed"}', value: 1}
 
+  - name: expiring credentials fire
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="credentials_expiring", subject="ups"}', values: 1x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples:
+          - {labels: '{alertname="DroverCredentialsExpiring"}', value: 1}
+
   - name: replication gets its longest interval to recover
     interval: 1m
     input_series:

@@ -233,6 +233,14 @@ groups:
           summary: 'Node {{ $labels.subject }} was not updated'
           description: 'Run "drover maintenance status" for the reason and the time of the last update.'
 
+      - alert: DroverCredentialsExpiring
+        expr: max by (job, subject) (drover_problem{kind="credentials_expiring"})
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: 'The credentials of {{ $labels.subject }} must be renewed'
+          description: 'Run "drover status" for the date and the serial number.'
+
       - alert: DroverReplicationFailing
         expr: max by (job, subject) (drover_problem{kind="replication_failing"})
         for: 15m

@@ -31,6 +31,7 @@ import io.drover.model.operation.MoveProgress;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.MobilityLimit;
@@ -56,6 +57,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Builds status responses from the coordinator's view. Pure. */
 public final class StatusResponses {
@@ -78,6 +80,12 @@ public final class StatusResponses {
     /** Builds the full status with a validation that may be a little older than the view. */
     public static GetStatusResponse.Builder of(
             ClusterView view, Function<String, Optional<Instant>> since, Validation validation) {
+        return of(view, since, validation, List.of());
+    }
+
+    /** Also lists problems that the view does not show. */
+    public static GetStatusResponse.Builder of(
+            ClusterView view, Function<String, Optional<Instant>> since, Validation validation, List<Fault> more) {
         GetStatusResponse.Builder answer = GetStatusResponse.newBuilder()
                 .setEpoch(view.epoch())
                 .setCoordinatorSince(Times.toProto(view.since()))
@@ -113,12 +121,14 @@ public final class StatusResponses {
         });
         WindowsResponses.addTo(answer, view);
         operations(view).stream().map(new OperationResponses(view)::of).forEach(answer::addOperations);
-        FaultMessages.setProblems(answer, diagnosis.problems());
+        FaultMessages.setProblems(
+                answer,
+                Stream.concat(diagnosis.problems().stream(), more.stream()).toList());
         FaultMessages.setNews(answer, diagnosis.news());
         answer.addAllAdvice(Advice.of(view));
         FailoverAdvice.of(validation).stream().map(EstimateCodec::toProto).forEach(answer::addFailoverAdvice);
         answer.setHealth(
-                diagnosis.problems().isEmpty()
+                answer.getProblemsCount() == 0
                         ? ClusterHealth.CLUSTER_HEALTH_HEALTHY
                         : ClusterHealth.CLUSTER_HEALTH_DEGRADED);
         return answer;

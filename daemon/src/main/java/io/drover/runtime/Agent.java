@@ -209,6 +209,7 @@ final class Agent implements AutoCloseable {
                 new StateWatch(reasons::tell),
                 coordination.records(),
                 channels::to,
+                () -> security.map(AgentTls::expiringCredentials).orElse(List.of()),
                 () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
         EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
 

@@ -96,6 +96,7 @@ final class AgentAccess implements ClusterAccess {
     private final RecordStore store;
     private final Function<String, Channel> channels;
     private final Supplier<Optional<Fault>> ensembleOutage;
+    private final Supplier<List<Fault>> expiringCredentials;
     private final Supplier<Optional<String>> hypervisorFailure;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
@@ -113,6 +114,7 @@ final class AgentAccess implements ClusterAccess {
             StateWatch states,
             RecordStore store,
             Function<String, Channel> channels,
+            Supplier<List<Fault>> expiringCredentials,
             Supplier<Optional<Fault>> ensembleOutage) {
         this.cluster = cluster;
         this.self = self;
@@ -123,6 +125,7 @@ final class AgentAccess implements ClusterAccess {
         this.store = store;
         this.channels = channels;
         this.ensembleOutage = ensembleOutage;
+        this.expiringCredentials = expiringCredentials;
         this.hypervisorFailure = node::hypervisorFailure;
         seat.onChange(() -> {
             coordinates = seat.isSeated();
@@ -193,7 +196,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse picture(ClusterView view) {
-        return StatusResponses.of(view, states::since, validations.of(view))
+        return StatusResponses.of(view, states::since, validations.of(view), expiringCredentials.get())
                 .setCluster(cluster)
                 .setCoordinator(self.value())
                 .addAllOpenNodes(TlsProbe.openNodes(view))

@@ -2,7 +2,9 @@ package io.drover.runtime;
 
 import io.drover.api.ClusterAccess;
 import io.drover.api.access.AccessServer;
+import io.drover.api.access.AuthorityReplacement;
 import io.drover.api.access.Directory;
+import io.drover.api.access.ExpiringCredentials;
 import io.drover.api.access.Invitations;
 import io.drover.api.access.LedgerExchange;
 import io.drover.api.access.LoginLinks;
@@ -21,12 +23,17 @@ import io.drover.model.event.Severity;
 import io.drover.model.node.HealthLevel;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.Fault;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
+import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.GetStatusRequest;
+import io.drover.proto.v1.GetStatusResponse;
 import io.drover.runtime.ensemble.StoredEnsemble;
 import io.drover.runtime.process.EventLoop;
 import io.drover.runtime.process.Reasons;
 import io.drover.tls.AccessRole;
+import io.drover.tls.AuthorityChange;
 import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeCertificates;
 import io.drover.tls.NodeTls;
@@ -43,6 +50,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -50,8 +58,12 @@ import org.jspecify.annotations.Nullable;
 /** Wires up an agent's keys, and keeps them and the revocations current. Thread-safe. */
 final class AgentTls implements AutoCloseable {
 
+    private static final long STATUS_SECONDS = 4;
+
     private final AgentConfig config;
     private final NodeCertificates certificates;
+    private final AuthorityChange authorityChange;
+    private final ExpiringCredentials credentials;
     private final NodeTls tls;
     private final PageKeys pageKeys;
     private final Logins logins;
@@ -87,6 +99,8 @@ final class AgentTls implements AutoCloseable {
                             + settings.folder().path()));
         }
         this.config = config;
+        this.authorityChange = new AuthorityChange(certificates, this::now);
+        this.credentials = new ExpiringCredentials(certificates, this::now);
         this.tls = new NodeTls(settings.folder(), certificates.keys(), settings.mode());
 
         this.reasons = reasons;
@@ -139,6 +153,10 @@ final class AgentTls implements AutoCloseable {
         Objects.requireNonNull(invitations).restrict(token, isAuthorized);
     }
 
+    List<Fault> expiringCredentials() {
+        return credentials.problems();
+    }
+
     ProbeStatus probe() {
         return probe;
     }
@@ -174,9 +192,24 @@ final class AgentTls implements AutoCloseable {
                 logins,
                 new LoginLinks(
                         logins, config.advertisedHttp().toString(), !tls.mode().acceptsPlain()),
+                new AuthorityReplacement(
+                        certificates,
+                        authorityChange,
+                        () -> status(cluster),
+                        cluster::agent,
+                        config.zookeeper().embedded().isPresent(),
+                        this::now),
                 name -> name.equals(config.node().value())
                         || cluster.agent(new NodeId(name)).isPresent(),
                 reasons::tell);
+    }
+
+    private static GetStatusResponse status(ClusterAccess cluster) {
+        return cluster.coordinator()
+                .map(channel -> ClusterServiceGrpc.newBlockingStub(channel)
+                        .withDeadlineAfter(STATUS_SECONDS, TimeUnit.SECONDS)
+                        .getStatus(GetStatusRequest.getDefaultInstance()))
+                .orElseGet(() -> cluster.status().toCompletableFuture().join());
     }
 
     /** Ledgers meet at the coordinator. Without one, they spread from peer to peer. */
@@ -206,8 +239,10 @@ final class AgentTls implements AutoCloseable {
 
     private void refresh(LedgerExchange exchange) {
         Optional<String> failure = failureOf(() -> {
+            credentials.recordUse();
             exchange.run();
             certificates.refresh();
+            authorityChange.refresh();
             pageKeys.refresh(now());
         });
         ProbeStatus next = TlsProbe.of(tls, failure, now());

@@ -3,6 +3,7 @@ package io.drover.tls;
 import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.bouncycastle.asn1.ASN1OctetString;
@@ -45,6 +46,12 @@ public record AuthorityNames(List<String> entries) {
         return new NameConstraints(entries.stream().map(AuthorityNames::subtree).toArray(GeneralSubtree[]::new), null);
     }
 
+    static Optional<NameConstraints> constraintsOf(X509Certificate authority) {
+        return Optional.ofNullable(authority.getExtensionValue(Extension.nameConstraints.getId()))
+                .map(value -> NameConstraints.getInstance(
+                        ASN1OctetString.getInstance(value).getOctets()));
+    }
+
     private static GeneralSubtree subtree(String entry) {
         if (IPAddress.isValid(entry)) {
             return subtree(entry + (IPAddress.isValidIPv4(entry) ? "/32" : "/128"));
@@ -66,13 +73,9 @@ public record AuthorityNames(List<String> entries) {
 
     /** Returns whether an authority may vouch for a host's name or address. One without limits may for all. */
     public static boolean covers(X509Certificate authority, String host) {
-        byte[] extension = authority.getExtensionValue(Extension.nameConstraints.getId());
-        if (extension == null) {
-            return true;
-        }
-        GeneralSubtree[] permitted = NameConstraints.getInstance(
-                        ASN1OctetString.getInstance(extension).getOctets())
-                .getPermittedSubtrees();
+        GeneralSubtree[] permitted = constraintsOf(authority)
+                .map(NameConstraints::getPermittedSubtrees)
+                .orElse(null);
         if (permitted == null) {
             return true;
         }

@@ -15,7 +15,9 @@ import java.time.Instant;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Date;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Optional;
 import javax.naming.ldap.Rdn;
 import javax.security.auth.x500.X500Principal;
 import org.bouncycastle.asn1.pkcs.PrivateKeyInfo;
@@ -27,6 +29,7 @@ import org.bouncycastle.asn1.x509.GeneralName;
 import org.bouncycastle.asn1.x509.GeneralNames;
 import org.bouncycastle.asn1.x509.KeyPurposeId;
 import org.bouncycastle.asn1.x509.KeyUsage;
+import org.bouncycastle.asn1.x509.NameConstraints;
 import org.bouncycastle.asn1.x509.SubjectPublicKeyInfo;
 import org.bouncycastle.cert.X509v3CertificateBuilder;
 import org.bouncycastle.cert.jcajce.JcaX509CertificateConverter;
@@ -46,17 +49,68 @@ public record CertificateAuthority(CertifiedKey root) {
     private static final Duration BACKDATING = Duration.ofDays(30);
 
     private static final int SERIAL_BITS = 96;
+
+    /** So many of those bits repeat the end of the issuer's serial number, because the ledger has no field for the issuer. */
+    private static final int ISSUER_BITS = 32;
+
     private static final int KEY_BITS = 256;
 
     /** Creates the authority of a new cluster. */
     public static CertificateAuthority create(String cluster, AuthorityNames names, Instant now) {
-        X500Principal name = new X500Principal("CN=Drover authority,O=" + Rdn.escapeValue(cluster));
+        return selfSigned(cluster, "Drover authority", Optional.of(names.constraints()), now);
+    }
+
+    /** Creates an authority for the same names. Its own name differs, because trust stores keep one certificate for each. */
+    public CertificateAuthority successor(String cluster, Instant now) {
+        return selfSigned(
+                cluster,
+                "Drover authority " + HexFormat.of().toHexDigits(newSerial().intValue()),
+                AuthorityNames.constraintsOf(root.certificate()),
+                now);
+    }
+
+    /** Parses a key and its certificate. Throws {@link IllegalArgumentException} if the PEM text is unusable. */
+    public static CertificateAuthority parse(String pem) {
+        try {
+            return new CertificateAuthority(CertifiedKey.parse(pem));
+        } catch (GeneralSecurityException e) {
+            throw new IllegalArgumentException("the authority is unusable: " + e.getMessage(), e);
+        }
+    }
+
+    public String serial() {
+        return CertificateLedger.serialOf(root.certificate());
+    }
+
+    public boolean hasIssued(X509Certificate certificate) {
+        return Issuers.hasSigned(root.certificate(), certificate);
+    }
+
+    /** Goes by the serial number, and so is false for what releases up to 0.5.0 have issued. */
+    public boolean hasIssued(CertificateLedger.Line line) {
+        return issuerBits(new BigInteger(line.serial(), 16))
+                .equals(issuerBits(root.certificate().getSerialNumber()));
+    }
+
+    private static BigInteger issuerBits(BigInteger serial) {
+        return serial.mod(BigInteger.ONE.shiftLeft(ISSUER_BITS));
+    }
+
+    private static BigInteger newSerial() {
+        return new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS - 1);
+    }
+
+    private static CertificateAuthority selfSigned(
+            String cluster, String commonName, Optional<NameConstraints> limits, Instant now) {
+        X500Principal name = new X500Principal("CN=" + commonName + ",O=" + Rdn.escapeValue(cluster));
         try {
             KeyPair pair = newKeyPair();
-            X509v3CertificateBuilder builder = builder(name, name, pair, now, ROOT_LIFETIME)
+            X509v3CertificateBuilder builder = builder(name, newSerial(), name, pair, now, ROOT_LIFETIME)
                     .addExtension(Extension.basicConstraints, true, new BasicConstraints(0))
-                    .addExtension(Extension.nameConstraints, true, names.constraints())
                     .addExtension(Extension.keyUsage, true, new KeyUsage(KeyUsage.keyCertSign | KeyUsage.cRLSign));
+            if (limits.isPresent()) {
+                builder.addExtension(Extension.nameConstraints, true, limits.get());
+            }
             X509Certificate signed = sign(builder, new CertifiedKey(pair.getPrivate(), List.of()));
             return new CertificateAuthority(new CertifiedKey(pair.getPrivate(), List.of(signed)));
         } catch (GeneralSecurityException | IOException | OperatorCreationException e) {
@@ -82,6 +136,10 @@ public record CertificateAuthority(CertifiedKey root) {
                     : new KeyPurposeId[] {KeyPurposeId.id_kp_clientAuth, KeyPurposeId.id_kp_serverAuth};
             X509v3CertificateBuilder builder = builder(
                             issuer.getSubjectX500Principal(),
+                            newSerial()
+                                    .shiftRight(ISSUER_BITS)
+                                    .shiftLeft(ISSUER_BITS)
+                                    .or(issuerBits(issuer.getSerialNumber())),
                             subject.toPrincipal(),
                             pair,
                             from,
@@ -125,11 +183,16 @@ public record CertificateAuthority(CertifiedKey root) {
     }
 
     private static X509v3CertificateBuilder builder(
-            X500Principal issuer, X500Principal subject, KeyPair pair, Instant now, Duration lifetime)
+            X500Principal issuer,
+            BigInteger serial,
+            X500Principal subject,
+            KeyPair pair,
+            Instant now,
+            Duration lifetime)
             throws GeneralSecurityException, IOException {
         return new JcaX509v3CertificateBuilder(
                         issuer,
-                        new BigInteger(SERIAL_BITS, new SecureRandom()).setBit(SERIAL_BITS - 1),
+                        serial,
                         Date.from(now.minus(BACKDATING)),
                         Date.from(now.plus(lifetime)),
                         subject,

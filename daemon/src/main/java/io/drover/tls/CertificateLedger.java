@@ -16,6 +16,8 @@ import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -24,6 +26,7 @@ import java.util.function.BinaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -115,6 +118,29 @@ public final class CertificateLedger {
         /** Returns the role of a login; empty for a certificate. */
         public Optional<AccessRole> loginRole() {
             return role.startsWith(LOGIN) ? AccessRole.named(role.substring(LOGIN.length())) : Optional.empty();
+        }
+
+        /** Returns whether it is the certificate of a person or a program. */
+        public boolean isOfClient() {
+            return AccessRole.named(role).isPresent() && !isOfNode();
+        }
+
+        /** Returns whether it is that of a host's administrator, which the host renews. */
+        public boolean isOfHostsAdministrator() {
+            return name.startsWith(HOSTS_ADMINISTRATOR);
+        }
+
+        /** Returns whether it can be stored. Another PKI may use any name and serial number. */
+        public boolean isWellFormed() {
+            return LINE.matcher(toString()).matches();
+        }
+
+        /**
+         * Returns a line that says, until the given time, that this certificate is still in use. Earlier versions take it
+         * for a login that has ended.
+         */
+        public Line stillUsed(Instant until) {
+            return new Line(digestOf("used " + serial), true, until, LOGIN + role, name);
         }
 
         private boolean isOfNode() {
@@ -245,6 +271,25 @@ public final class CertificateLedger {
                         line.expires().isAfter(now.minus(line.loginRole().isPresent() ? LOGIN_KEPT : KEPT))
                                 || line.isOfNode())
                 .toList());
+    }
+
+    /**
+     * Returns the revocations of an authority, of its certificates and of all logins. A node's latest known certificate is
+     * spared: revoking it would shut out the new one too, if this ledger does not have that yet.
+     */
+    List<Line> replacing(CertificateAuthority old, CertificateAuthority next) {
+        Map<String, Instant> renewed = lines.values().stream()
+                .filter(line -> line.isOfNode() && next.hasIssued(line))
+                .collect(Collectors.toMap(
+                        Line::name, Line::expires, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())));
+        return Stream.concat(
+                        Stream.of(new Line(old.serial(), true, old.root().expires(), "authority", "replaced CA")),
+                        lines.values().stream()
+                                .filter(line -> !next.hasIssued(line))
+                                .filter(line -> !line.isOfNode()
+                                        || !line.expires().isAfter(renewed.getOrDefault(line.name(), Instant.MIN)))
+                                .map(Line::revoked))
+                .toList();
     }
 
     public boolean isRevoked(X509Certificate certificate) {

@@ -48,10 +48,7 @@ public record CertifiedKey(PrivateKey key, List<X509Certificate> chain) {
 
     /** Returns when the first certificate in the chain expires, which may be an issuer's. */
     public Instant expires() {
-        return chain.stream()
-                .map(each -> each.getNotAfter().toInstant())
-                .min(Instant::compareTo)
-                .orElseThrow();
+        return Issuers.expiryOf(Issuers.firstToExpire(chain));
     }
 
     String signatureAlgorithm() {

@@ -9,6 +9,7 @@ import java.security.cert.X509Certificate;
 import java.time.Instant;
 import java.util.Date;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import javax.net.ssl.CertPathTrustManagerParameters;
@@ -23,21 +24,23 @@ import javax.net.ssl.X509TrustManager;
  */
 final class ChainCheck extends X509ExtendedTrustManager {
     private final Supplier<List<X509Certificate>> trusted;
+    private final Function<List<X509Certificate>, Instant> date;
     private final Peers peers;
 
-    /** Judges a peer's own certificate. */
+    /** Judges a peer whose chain is verified. */
     interface Peers {
-        /** Returns the time at which its chain has to be valid, or throws if it is refused. */
-        Instant check(X509Certificate peer) throws CertificateException;
+        void check(List<X509Certificate> chain) throws CertificateException;
     }
 
-    ChainCheck(Supplier<List<X509Certificate>> trusted, Peers peers) {
+    /** Takes, beside its parts, the function that says at which time a chain has to be valid. */
+    ChainCheck(Supplier<List<X509Certificate>> trusted, Function<List<X509Certificate>, Instant> date, Peers peers) {
         this.trusted = trusted;
+        this.date = date;
         this.peers = peers;
     }
 
     private X509TrustManager checkOf(X509Certificate[] chain) throws CertificateException {
-        Instant at = peers.check(chain[0]);
+        Instant at = date.apply(List.of(chain));
         try {
             PKIXBuilderParameters rules = new PKIXBuilderParameters(
                     trusted.get().stream()
@@ -57,6 +60,7 @@ final class ChainCheck extends X509ExtendedTrustManager {
     @Override
     public void checkClientTrusted(X509Certificate[] chain, String type) throws CertificateException {
         checkOf(chain).checkClientTrusted(chain, type);
+        peers.check(List.of(chain));
     }
 
     @Override
@@ -72,6 +76,7 @@ final class ChainCheck extends X509ExtendedTrustManager {
     @Override
     public void checkServerTrusted(X509Certificate[] chain, String type) throws CertificateException {
         checkOf(chain).checkServerTrusted(chain, type);
+        peers.check(List.of(chain));
     }
 
     @Override

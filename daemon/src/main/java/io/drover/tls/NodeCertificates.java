@@ -9,6 +9,8 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * Keeps a node's {@link TlsFolder} current. With the cluster's own authority the node renews its certificates itself, so
@@ -60,13 +62,23 @@ public final class NodeCertificates {
         return Files.exists(folder.authority());
     }
 
+    /** Returns the cluster's authority. During a replacement, that is the old one. */
     public CertificateAuthority authority() throws IOException {
-        return new CertificateAuthority(CertifiedKey.read(folder.authority()));
+        return folder.readAuthority();
+    }
+
+    /** Returns the new authority during a replacement. */
+    public synchronized Optional<CertificateAuthority> nextAuthority() throws IOException {
+        return folder.readNextAuthority();
+    }
+
+    TlsFolder folder() {
+        return folder;
     }
 
     /** Renews what is due, and takes up files that were replaced. After a failure the previous keys stay in use. */
     public synchronized void refresh() throws IOException {
-        if (hasAuthority() && isDue(keys.identity()) && !isRenewedOnDisk()) {
+        if (hasAuthority() && (Files.notExists(folder.identity()) || (isDue(keys.identity()) && !isRenewedOnDisk()))) {
             issueOwn();
         }
         reload();
@@ -87,7 +99,7 @@ public final class NodeCertificates {
         }
     }
 
-    private void reload() throws IOException {
+    void reload() throws IOException {
         if (keys.reload()) {
             onChange.run();
         }
@@ -111,20 +123,39 @@ public final class NodeCertificates {
                 && !CertificateLedger.read(folder.ledger()).isRevoked(certificate);
     }
 
+    /** A node that has switched to the new authority stays with it. */
     private void issueOwn() throws IOException {
-        CertificateAuthority authority = authority();
+        Optional<CertificateAuthority> next = nextAuthority();
+        boolean hasSwitched = next.isPresent()
+                && Files.exists(folder.identity())
+                && next.get().hasIssued(CertifiedKey.read(folder.identity()).certificate());
+        issueOwn(hasSwitched ? next.orElseThrow() : authority());
+    }
+
+    void issueOwn(CertificateAuthority authority) throws IOException {
         if (Files.notExists(folder.trusted())) {
             folder.install(authority);
         }
-        CertificateSubject administrator = new CertificateSubject(
-                CertificateLedger.HOSTS_ADMINISTRATOR + node.name(), AccessRole.ADMINISTRATOR, node.cluster());
-        PrivateFiles.write(
-                folder.administrator(),
-                recorded(authority, administrator, List.of(), CertificateAuthority.LIFETIME)
-                        .toPem());
+        issueAdministrator(authority);
         PrivateFiles.write(
                 folder.identity(),
                 recorded(authority, node, hosts, CertificateAuthority.LIFETIME).toPem());
+    }
+
+    void issueAdministrator(CertificateAuthority authority) throws IOException {
+        CertificateSubject administrator = new CertificateSubject(
+                CertificateLedger.HOSTS_ADMINISTRATOR + node.name(), AccessRole.ADMINISTRATOR, node.cluster());
+        PrivateFiles.write(
+                folder.administrator(), credentials(authority, administrator, CertificateAuthority.LIFETIME));
+    }
+
+    /** Issues and records a client's credentials, as PEM. During a replacement, they trust both authorities. */
+    String credentials(CertificateAuthority issuer, CertificateSubject subject, Duration lifetime) throws IOException {
+        List<X509Certificate> others = Stream.concat(Stream.of(authority()), nextAuthority().stream())
+                .filter(each -> !each.serial().equals(issuer.serial()))
+                .map(each -> each.root().certificate())
+                .toList();
+        return recorded(issuer, subject, List.of(), lifetime).toPem() + Pem.format(others);
     }
 
     /** Issues a client's credentials, and records them in the ledger. */

@@ -62,9 +62,9 @@ public final class PageKeys extends X509ExtendedKeyManager {
         }
     }
 
-    /** Returns a context for the page's port. It accepts the cluster's client certificates. */
+    /** Returns a context for the page's port. The sender of each request must be identified. */
     public SSLContext context() {
-        return node.context(this, AccessRole.VIEWER);
+        return TlsKeys.context(this, node.trustManagerForCallers());
     }
 
     @Override

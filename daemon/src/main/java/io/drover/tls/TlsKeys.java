@@ -1,5 +1,6 @@
 package io.drover.tls;
 
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.grpc.ChannelCredentials;
 import io.grpc.TlsChannelCredentials;
 import io.grpc.util.AdvancedTlsX509KeyManager;
@@ -21,7 +22,10 @@ import java.util.Date;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
 import javax.net.ssl.TrustManager;
@@ -41,6 +45,8 @@ public final class TlsKeys {
     private final Optional<Path> ledgerFile;
     private final InstantSource clock;
     private final AdvancedTlsX509KeyManager keyManager = new AdvancedTlsX509KeyManager();
+    private final AtomicReference<Issuers> issuers = new AtomicReference<>(new Issuers(List.of(), Stream.empty()));
+    private volatile Consumer<X509Certificate> onUse = certificate -> {};
     private volatile Loaded loaded;
     private volatile CertificateLedger ledger = CertificateLedger.EMPTY;
 
@@ -83,7 +89,10 @@ public final class TlsKeys {
         }
         Loaded next = load(identity, trusted);
         try {
-            checkExpiry(next.identity.certificate());
+            // A node whose certificate has expired must still learn to trust the new authority of its voters.
+            if (!next.identity.equals(identity())) {
+                checkExpiry(dated(next.identity.chain(), next.trusted));
+            }
         } catch (CertificateException e) {
             throw new IOException(identityFile + ": " + e.getMessage(), e);
         }
@@ -119,7 +128,7 @@ public final class TlsKeys {
             CertifiedKey identity = CertifiedKey.parse(identityText);
             // A node starts with a certificate that is out of date, because it can still renew its lease.
             if (ledgerFile.isEmpty()) {
-                checkExpiry(identity.certificate());
+                checkExpiry(dated(identity.chain(), trusted));
             }
             checkIssuer(identity, trusted);
             return new Loaded(
@@ -137,7 +146,7 @@ public final class TlsKeys {
         PKIXParameters rules = new PKIXParameters(
                 trusted.stream().map(each -> new TrustAnchor(each, null)).collect(Collectors.toSet()));
         rules.setRevocationEnabled(false);
-        rules.setDate(Date.from(nearestValid(identity.certificate())));
+        rules.setDate(Date.from(nearestValid(dated(identity.chain(), trusted))));
         List<X509Certificate> path = identity.chain().stream()
                 .takeWhile(each -> !trusted.contains(each))
                 .toList();
@@ -151,6 +160,7 @@ public final class TlsKeys {
     }
 
     private void apply() {
+        issuers.updateAndGet(known -> new Issuers(trusted(), Stream.concat(known.all(), identity().chain().stream())));
         keyManager.updateIdentityCredentials(
                 identity().chain().toArray(X509Certificate[]::new), identity().key());
     }
@@ -167,6 +177,21 @@ public final class TlsKeys {
         return loaded.trusted;
     }
 
+    /** Returns the certificate of this process or of one of its issuers, whichever expires first. */
+    public X509Certificate firstToExpire() {
+        CertifiedKey own = identity();
+        return Issuers.firstToExpire(issuers().chainOf(own.certificate()).orElse(own.chain()));
+    }
+
+    private Issuers issuers() {
+        return Objects.requireNonNull(issuers.get());
+    }
+
+    /** Replaces the listener that gets the certificate of each person or program that is identified. It must not block. */
+    public void onUse(Consumer<X509Certificate> listener) {
+        onUse = listener;
+    }
+
     public CertificateLedger ledger() {
         return ledger;
     }
@@ -175,11 +200,15 @@ public final class TlsKeys {
      * Identifies a peer whose chain a handshake has verified. Open connections and resumed sessions outlive that check,
      * so call this for each request.
      *
-     * @throws CertificateException if the certificate is revoked, has expired, or is for another cluster
+     * @throws CertificateException if the certificate is revoked or for another cluster, if it or an issuer has expired,
+     *     or if its authority is no longer trusted
      */
     public CertificateSubject identify(X509Certificate peer) throws CertificateException {
         CertificateSubject holder = identifyAtAnyDate(peer);
-        checkExpiry(peer);
+        checkExpiry(Issuers.belowAnchor(chainOf(peer)));
+        if (holder.role() != AccessRole.AGENT) {
+            onUse.accept(peer);
+        }
         return holder;
     }
 
@@ -197,7 +226,7 @@ public final class TlsKeys {
     /** Fails if a certificate is revoked or has expired: the part of {@link #identify} that can change. */
     public void requireValid(X509Certificate peer) throws CertificateException {
         requireUnrevoked(peer);
-        checkExpiry(peer);
+        checkExpiry(Issuers.belowAnchor(chainOf(peer)));
     }
 
     /** Like {@link #requireValid}, for what a certificate has asked for earlier. */
@@ -210,17 +239,37 @@ public final class TlsKeys {
         }
     }
 
+    @CanIgnoreReturnValue
+    private List<X509Certificate> chainOf(X509Certificate peer) throws CertificateException {
+        return issuers()
+                .chainOf(peer)
+                .orElseThrow(() ->
+                        new CertificateException("the certificate is from a CA that the cluster no longer trusts"));
+    }
+
+    /** All certificates of an authority end with the trust in it. */
     private void requireUnrevoked(X509Certificate peer) throws CertificateException {
+        chainOf(peer);
         if (ledger.isRevoked(peer) || ledger.isOfRevokedNode(peer)) {
             throw new RevokedException(CertificateSubject.of(peer).name());
         }
     }
 
-    private void checkExpiry(X509Certificate certificate) throws CertificateException {
-        Instant expiry = certificate.getNotAfter().toInstant();
+    private void checkExpiry(List<X509Certificate> chain) throws CertificateException {
+        X509Certificate first = Issuers.firstToExpire(chain);
+        Instant expiry = Issuers.expiryOf(first);
         if (expiry.isBefore(clock.instant())) {
-            throw new CertificateException("the certificate expired at " + expiry);
+            String holder = first.equals(chain.get(0))
+                    ? CertificateSubject.of(first).name()
+                    : "the CA " + first.getSubjectX500Principal().getName();
+            throw new CertificateException("the certificate of " + holder + " expired at " + expiry);
         }
+    }
+
+    /** Returns the part of a presented chain whose dates count. */
+    private static List<X509Certificate> dated(List<X509Certificate> chain, List<X509Certificate> trusted) {
+        return Stream.concat(Stream.of(chain.get(0)), chain.stream().skip(1).takeWhile(each -> !trusted.contains(each)))
+                .toList();
     }
 
     public X509ExtendedKeyManager keyManager() {
@@ -229,30 +278,52 @@ public final class TlsKeys {
 
     /** Returns a trust manager for peers with at least this role. Clients ask for {@link AccessRole#AGENT}. */
     public X509ExtendedTrustManager trustManager(AccessRole least) {
-        return new ChainCheck(this::trusted, peer -> {
-            requireRole(peer, least);
-            return clock.instant();
+        return atAnyDate(chain -> {
+            requireRole(chain.get(0), least);
+            checkBegun(chain);
         });
+    }
+
+    /** Returns a trust manager for agents that ignores all dates. That is for renewals of leases, so that no date stops a VM. */
+    X509ExtendedTrustManager trustManagerForLeases() {
+        return atAnyDate(chain -> requireRole(identifyAtAnyDate(chain.get(0)), AccessRole.AGENT));
     }
 
     /**
-     * Like {@link #trustManager}, but an agent passes whatever the dates of its certificate. That is for renewals of
-     * leases, so that no date stops a VM. A server must {@link #identify} the caller of anything else.
+     * Returns a trust manager that admits revoked and expired certificates too, because a failed handshake cannot tell
+     * the caller why. The server must {@link #identify} the sender of each request.
      */
-    public X509ExtendedTrustManager trustManagerForLeases(AccessRole least) {
-        return new ChainCheck(this::trusted, peer -> {
-            if (identifyAtAnyDate(peer).role() != AccessRole.AGENT) {
-                requireRole(peer, least);
-                return clock.instant();
+    public X509ExtendedTrustManager trustManagerForCallers() {
+        return atAnyDate(chain -> {
+            if (CertificateSubject.of(chain.get(0)).role() != AccessRole.AGENT) {
+                checkBegun(chain);
             }
-            return nearestValid(peer);
         });
     }
 
-    private Instant nearestValid(X509Certificate certificate) {
-        Instant unexpired = Collections.min(
-                List.of(clock.instant(), certificate.getNotAfter().toInstant()));
-        return Collections.max(List.of(certificate.getNotBefore().toInstant(), unexpired));
+    private X509ExtendedTrustManager atAnyDate(ChainCheck.Peers peers) {
+        return new ChainCheck(this::trusted, chain -> nearestValid(dated(chain, trusted())), chain -> {
+            issuers.updateAndGet(known -> known.with(chain));
+            peers.check(chain);
+        });
+    }
+
+    private void checkBegun(List<X509Certificate> chain) throws CertificateException {
+        Instant start = startOf(dated(chain, trusted()));
+        if (start.isAfter(clock.instant())) {
+            throw new CertificateException("the certificate is not valid before " + start);
+        }
+    }
+
+    private static Instant startOf(List<X509Certificate> chain) {
+        return Collections.max(
+                chain.stream().map(each -> each.getNotBefore().toInstant()).toList());
+    }
+
+    /** Returns the time closest to now at which all of a chain is valid, if there is one. */
+    private Instant nearestValid(List<X509Certificate> chain) {
+        Instant unexpired = Collections.min(List.of(clock.instant(), Issuers.expiryOf(Issuers.firstToExpire(chain))));
+        return Collections.max(List.of(startOf(chain), unexpired));
     }
 
     /** Returns the credentials of gRPC channels to agents. They follow later reloads. */
@@ -267,19 +338,19 @@ public final class TlsKeys {
     public ChannelCredentials leaseCredentials() {
         return TlsChannelCredentials.newBuilder()
                 .keyManager(keyManager)
-                .trustManager(trustManagerForLeases(AccessRole.AGENT))
+                .trustManager(trustManagerForLeases())
                 .build();
     }
 
     /** Returns a JDK context for peers with at least this role. It follows later reloads. */
     public SSLContext context(AccessRole least) {
-        return context(keyManager, least);
+        return context(keyManager, trustManager(least));
     }
 
-    SSLContext context(KeyManager shown, AccessRole least) {
+    static SSLContext context(KeyManager shown, TrustManager trust) {
         try {
             SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(new KeyManager[] {shown}, new TrustManager[] {trustManager(least)}, null);
+            context.init(new KeyManager[] {shown}, new TrustManager[] {trust}, null);
             return context;
         } catch (GeneralSecurityException e) {
             throw new AssertionError("Java 17 has TLS 1.3", e);
@@ -288,7 +359,10 @@ public final class TlsKeys {
 
     /** Like {@link #identify}, and also fails if the peer lacks the role. */
     public void requireRole(X509Certificate peer, AccessRole least) throws CertificateException {
-        CertificateSubject holder = identify(peer);
+        requireRole(identify(peer), least);
+    }
+
+    private static void requireRole(CertificateSubject holder, AccessRole least) throws CertificateException {
         if (!holder.role().includes(least)) {
             throw new CertificateException(
                     holder.name() + " has the role " + holder.role() + " (expected: " + least + ")");

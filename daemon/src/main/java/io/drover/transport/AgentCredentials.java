@@ -1,6 +1,5 @@
 package io.drover.transport;
 
-import io.drover.tls.AccessRole;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsKeys;
 import io.grpc.ChannelCredentials;
@@ -26,8 +25,8 @@ public final class AgentCredentials {
     }
 
     /**
-     * The handshake does not demand a certificate, because a joining host has none, and takes an agent's when it is out of
-     * date. Each call must be authorized.
+     * The handshake does not demand a certificate, because a joining host has none, and takes one that is revoked
+     * or out of date. Each call must be authorized.
      */
     public static ServerCredentials ofServer(Optional<NodeTls> tls) {
         ServerCredentials plain = InsecureServerCredentials.create();
@@ -37,7 +36,7 @@ public final class AgentCredentials {
         TlsKeys keys = tls.get().keys();
         ServerCredentials secure = TlsServerCredentials.newBuilder()
                 .keyManager(keys.keyManager())
-                .trustManager(keys.trustManagerForLeases(AccessRole.VIEWER))
+                .trustManager(keys.trustManagerForCallers())
                 .clientAuth(TlsServerCredentials.ClientAuth.OPTIONAL)
                 .build();
         return tls.get().mode().acceptsPlain() ? TlsOrPlain.of(secure, plain) : secure;

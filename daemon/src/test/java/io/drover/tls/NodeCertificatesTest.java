@@ -147,11 +147,10 @@ class NodeCertificatesTest {
 
         TlsKeys keys = open(NODE).keys();
 
-        keys.trustManagerForLeases(AccessRole.VIEWER).checkClientTrusted(agent, "EC");
+        keys.trustManagerForCallers().checkClientTrusted(agent, "EC");
         assertThatThrownBy(() -> keys.trustManager(AccessRole.AGENT).checkClientTrusted(agent, "EC"))
                 .hasMessageContaining("expired");
-        assertThatThrownBy(() -> keys.trustManagerForLeases(AccessRole.VIEWER).checkClientTrusted(person, "EC"))
-                .hasMessageContaining("expired");
+        assertThatThrownBy(() -> keys.identify(person[0])).hasMessageContaining("expired");
     }
 
     @Test
@@ -161,7 +160,7 @@ class NodeCertificatesTest {
 
         assertThatThrownBy(() -> certificates
                         .keys()
-                        .trustManagerForLeases(AccessRole.VIEWER)
+                        .trustManagerForCallers()
                         .checkClientTrusted(foreign.chain().toArray(X509Certificate[]::new), "EC"))
                 .isInstanceOf(CertificateException.class);
     }

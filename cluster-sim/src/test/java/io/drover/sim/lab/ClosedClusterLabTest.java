@@ -109,7 +109,7 @@ class ClosedClusterLabTest {
                         nodes.get(1).address()));
         await("the revocation on another node")
                 .atMost(Duration.ofMinutes(1))
-                .until(() -> operator("status").code() == UNREACHABLE);
+                .until(() -> operator("status").code() == REFUSED);
 
         assertThat(nodes)
                 .allSatisfy(node -> assertThat(node.guardLog())
@@ -136,7 +136,7 @@ class ClosedClusterLabTest {
         admin("node", "leave", "--for-good", "--config", nodes.get(0).config().toString());
         assertThat(nodes.get(0).zookeeper()).isEmpty();
         await().atMost(Lab.LIMIT)
-                .until(() -> run("status", "--agents", nodes.get(1).address()).code() == UNREACHABLE);
+                .until(() -> run("status", "--agents", nodes.get(1).address()).code() == REFUSED);
         assertThat(guests.truth("vm1", nodes).said().boots()).isEqualTo(1);
     }
 

@@ -11,6 +11,8 @@ import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AccessServiceGrpc;
+import io.drover.proto.v1.AdvanceAuthorityRequest;
+import io.drover.proto.v1.AdvanceAuthorityResponse;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.CreateJoinTokenRequest;
 import io.drover.proto.v1.CreateJoinTokenResponse;
@@ -31,6 +33,8 @@ import io.drover.proto.v1.ListLoginsResponse;
 import io.drover.proto.v1.LoginStatus;
 import io.drover.proto.v1.RenewCertificateRequest;
 import io.drover.proto.v1.RenewCertificateResponse;
+import io.drover.proto.v1.ReplaceAuthorityRequest;
+import io.drover.proto.v1.ReplaceAuthorityResponse;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.RevokeCertificateRequest;
 import io.drover.proto.v1.RevokeCertificateResponse;
@@ -67,6 +71,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     private final Invitations invitations;
     private final Logins logins;
     private final LoginLinks links;
+    private final AuthorityReplacement replacement;
     private final Predicate<String> isRunning;
     private final Consumer<Reason> events;
 
@@ -77,6 +82,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
             Invitations invitations,
             Logins logins,
             LoginLinks links,
+            AuthorityReplacement replacement,
             Predicate<String> isRunning,
             Consumer<Reason> events) {
         this.certificates = certificates;
@@ -85,6 +91,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
         this.invitations = invitations;
         this.logins = logins;
         this.links = links;
+        this.replacement = replacement;
         this.isRunning = isRunning;
         this.events = events;
     }
@@ -93,6 +100,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     public void issueCertificate(IssueCertificateRequest request, StreamObserver<IssueCertificateResponse> out) {
         answer(out, () -> {
             requireAuthority();
+            requireNoReplacement("no credentials are issued");
             Person holder = Person.of(request.getName(), request.getRole());
             Duration lifetime =
                     request.hasLifetime() ? Times.fromProto(request.getLifetime()) : CertificateAuthority.LIFETIME;
@@ -237,6 +245,23 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     }
 
     @Override
+    public void replaceAuthority(ReplaceAuthorityRequest request, StreamObserver<ReplaceAuthorityResponse> out) {
+        answer(out, () -> {
+            requireAuthority();
+            exchange.run();
+            return replacement.replace(request, Authorization.CERTIFICATE.get().orElseThrow());
+        });
+    }
+
+    @Override
+    public void advanceAuthority(AdvanceAuthorityRequest request, StreamObserver<AdvanceAuthorityResponse> out) {
+        answer(out, () -> {
+            requireAuthority();
+            return replacement.advance(request, what -> audit(request.getContext(), what));
+        });
+    }
+
+    @Override
     public void createJoinToken(CreateJoinTokenRequest request, StreamObserver<CreateJoinTokenResponse> out) {
         answer(out, () -> {
             requireAuthority();
@@ -256,7 +281,14 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     @Override
     public void join(JoinRequest request, StreamObserver<JoinResponse> out) {
         answer(out, () -> {
+            // A returning node may be needed for the quorum without which the replacement cannot end.
+            if (request.getReturningNode().isEmpty()) {
+                requireNoReplacement("no new host can join");
+            }
             JoinResponse.Builder answer = invitations.redeem(request);
+            certificates
+                    .nextAuthority()
+                    .ifPresent(next -> answer.setNextAuthority(next.root().toPem()));
             events.accept(Reason.of(Severity.INFO, EventKind.ACCESS, answer.getNode(), "has used its join token"));
             certificates.merge(
                     keys.ledger().readmitting(answer.getNode()).stream().toList());
@@ -270,6 +302,16 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
     @Override
     public void exchangeLedger(ExchangeLedgerRequest request, StreamObserver<ExchangeLedgerResponse> out) {
         answer(out, () -> exchange.answer(request));
+    }
+
+    private void requireNoReplacement(String otherwise) throws IOException {
+        if (certificates.nextAuthority().isPresent()) {
+            throw new RequestException(RequestError.of(
+                    ErrorKind.REFUSED,
+                    otherwise,
+                    "the cluster's CA is being replaced",
+                    "finish that first: drover certs replace-ca"));
+        }
     }
 
     private void requireAuthority() {
@@ -300,7 +342,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
         return "certificate " + line.serial() + " of " + line.name() + " (" + line.role() + ")";
     }
 
-    private static CertificateStatus toProto(Line line) {
+    static CertificateStatus toProto(Line line) {
         return CertificateStatus.newBuilder()
                 .setSerial(line.serial())
                 .setName(line.name())

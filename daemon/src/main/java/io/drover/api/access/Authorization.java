@@ -125,8 +125,12 @@ public final class Authorization implements ServerInterceptor {
         RefusalCode code = cause instanceof RevokedException ? RefusalCode.CERTIFICATE_REVOKED : RefusalCode.OTHER;
         return Status.UNAUTHENTICATED
                 .withDescription(what)
-                .asException(ProblemTrailer.trailers(
-                        RequestError.of(ErrorKind.REFUSED, what, "").coded(code)));
+                .asException(ProblemTrailer.trailers(RequestError.of(
+                                ErrorKind.REFUSED,
+                                what,
+                                "",
+                                "have an administrator issue new credentials: drover certs issue NAME --role ROLE")
+                        .coded(code)));
     }
 
     private static Metadata trailers(StatusException refusal) {

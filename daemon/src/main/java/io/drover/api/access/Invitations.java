@@ -135,8 +135,17 @@ public final class Invitations {
                         "the token is not valid",
                         "it was used, it is over an hour old, its author is revoked or logged out, or its agent has restarted",
                         "create another on a node of the cluster: drover node token NAME")));
-        JoinResponse.Builder answer =
-                place(request.getServer(), invitation.replaces).setNode(invitation.node.value());
+        String returning = request.getReturningNode();
+        if (!returning.isEmpty() && !returning.equalsIgnoreCase(invitation.node.value())) {
+            throw new RequestException(RequestError.of(
+                    ErrorKind.USAGE,
+                    "the token is not valid",
+                    "it is for " + invitation.node + ", and this host is " + returning,
+                    "drover node token " + returning));
+        }
+        JoinResponse.Builder answer = returning.isEmpty()
+                ? place(request.getServer(), invitation.replaces).setNode(invitation.node.value())
+                : JoinResponse.newBuilder().setNode(returning);
         open.remove(invitation.node);
         return answer;
     }

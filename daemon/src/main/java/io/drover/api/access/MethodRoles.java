@@ -99,6 +99,7 @@ public final class MethodRoles {
                 AccessServiceGrpc.getListCertificatesMethod(),
                 AccessServiceGrpc.getRevokeCertificateMethod(),
                 AccessServiceGrpc.getRenewCertificateMethod(),
+                AccessServiceGrpc.getReplaceAuthorityMethod(),
                 AccessServiceGrpc.getListLoginsMethod(),
                 AccessServiceGrpc.getEndLoginsMethod(),
                 AccessServiceGrpc.getCreateJoinTokenMethod());
@@ -132,6 +133,7 @@ public final class MethodRoles {
                 MigrationServiceGrpc.getCheckMigrationMethod(),
                 MigrationServiceGrpc.getCheckReceptionMethod(),
                 MigrationServiceGrpc.getCheckGuestMethod(),
+                AccessServiceGrpc.getAdvanceAuthorityMethod(),
                 AccessServiceGrpc.getExchangeLedgerMethod());
     }
 

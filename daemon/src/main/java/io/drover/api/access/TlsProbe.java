@@ -5,6 +5,7 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.node.ProbeStatus;
 import io.drover.tls.NodeTls;
 import io.drover.tls.TlsMode;
+import java.security.cert.X509Certificate;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Optional;
 
 /** Reports a node's TLS mode and the state of its certificate among its health probes. */
 public final class TlsProbe {
-    private static final Duration WARN_BEFORE = Duration.ofDays(30);
+    static final Duration WARN_BEFORE = Duration.ofDays(30);
 
     private TlsProbe() {}
 
@@ -22,14 +23,20 @@ public final class TlsProbe {
      * @param failure why the files could not be renewed or reloaded, if so
      */
     public static ProbeStatus of(NodeTls tls, Optional<String> failure, Instant now) {
-        Instant expires = tls.keys().identity().expires();
+        X509Certificate own = tls.keys().identity().certificate();
+        X509Certificate first = tls.keys().firstToExpire();
+        Instant expires = first.getNotAfter().toInstant();
+        String which = first.equals(own)
+                ? "its certificate"
+                : "the certificate of its CA " + first.getSubjectX500Principal().getName();
+        boolean isShutOut = expires.isBefore(now) && !tls.keys().isStillValid(own);
         boolean isWarning = failure.isPresent() || expires.isBefore(now.plus(WARN_BEFORE));
         return new ProbeStatus(
                 name(tls.mode()),
                 isWarning ? HealthLevel.WARNING : HealthLevel.HEALTHY,
-                (expires.isBefore(now)
-                                ? "it only renews its lease until it gets a new certificate: its own expired at "
-                                : "its certificate expires at ")
+                (isShutOut ? "it only renews its lease until it gets a new certificate: " : "")
+                        + which
+                        + (expires.isBefore(now) ? " expired at " : " expires at ")
                         + expires
                         + failure.map(why -> ", and its files need attention: " + why)
                                 .orElse(""),

@@ -70,12 +70,15 @@ public record AgentList(List<AgentAddress> agents, String origin, ChannelCredent
      */
     public static AgentList find(Optional<String> option, Surroundings surroundings) {
         AgentList found = addresses(option, surroundings);
-        return found.with(
-                surroundings
-                        .variable(CREDENTIALS_VARIABLE)
-                        .map(Path::of)
-                        .or(() -> clientFile(surroundings).flatMap(AgentList::credentialsIn)),
-                surroundings);
+        return found.with(credentialsFile(surroundings), surroundings);
+    }
+
+    /** Returns the file from which {@link #find} takes the credentials. */
+    public static Optional<Path> credentialsFile(Surroundings surroundings) {
+        return surroundings
+                .variable(CREDENTIALS_VARIABLE)
+                .map(Path::of)
+                .or(() -> clientFile(surroundings).flatMap(AgentList::credentialsIn));
     }
 
     /** Reads the agents and credentials of one client file. */

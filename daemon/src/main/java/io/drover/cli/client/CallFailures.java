@@ -8,6 +8,8 @@ import io.grpc.Metadata;
 import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.ProtoUtils;
+import java.security.cert.CertPathBuilderException;
+import java.security.cert.CertPathValidatorException;
 import java.util.Optional;
 
 /** Extracts the problem from a failed call. */
@@ -81,6 +83,10 @@ final class CallFailures {
         Throwable deepest = failure;
         while (deepest.getCause() != null) {
             deepest = deepest.getCause();
+            if (deepest instanceof CertPathBuilderException || deepest instanceof CertPathValidatorException) {
+                return "your credentials cannot verify its certificate (" + deepest.getMessage()
+                        + "); if the cluster's CA was replaced, they must be issued again";
+            }
         }
         String text = deepest instanceof StatusRuntimeException status
                 ? status.getStatus().getDescription()

@@ -40,6 +40,8 @@ import picocli.CommandLine.Parameters;
             CertsCommand.Issue.class,
             CertsCommand.Revoke.class,
             CertsCommand.Renew.class,
+            ReplaceCaCommand.class,
+            RejoinCommand.class,
             CertsCommand.Init.class
         })
 public final class CertsCommand {
@@ -116,6 +118,11 @@ public final class CertsCommand {
                     },
                     issued -> List.of(
                             "wrote " + file + " with certificate " + issued.getSerial(),
+                            "it expires on "
+                                    + Quantities.date(
+                                            issued.getExpires(),
+                                            program().surroundings().zone())
+                                    + "; 'drover status' warns from 30 days before that",
                             "keep the file secret, and put its path in " + AgentList.CREDENTIALS_VARIABLE));
         }
     }

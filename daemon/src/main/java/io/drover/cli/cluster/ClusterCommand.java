@@ -4,6 +4,7 @@ import io.drover.cli.client.AgentList;
 import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.command.Lookup;
+import io.drover.cli.command.RootCommand;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.setup.HostDiscovery;
 import io.drover.cli.setup.NewHost;
@@ -173,6 +174,10 @@ public final class ClusterCommand {
         }
 
         private JoinToken token() {
+            return parse(text);
+        }
+
+        static JoinToken parse(String text) {
             return JoinToken.parse(text)
                     .orElseThrow(() -> CommandException.of(
                             ExitCode.USAGE,
@@ -202,14 +207,14 @@ public final class ClusterCommand {
 
         @Override
         JoinResponse admit(NewHost host) {
-            JoinToken token = token();
-            JoinRequest request = JoinRequest.newBuilder()
-                    .setSecret(token.secret())
-                    .setServer(host.server())
-                    .build();
+            return redeem(program(), token(), JoinRequest.newBuilder().setServer(host.server()));
+        }
+
+        static JoinResponse redeem(RootCommand program, JoinToken token, JoinRequest.Builder request) {
             try (ClusterClient client =
-                    program().client(AgentList.single(token.address(), "the token", token.channelCredentials()))) {
-                return client.write(stub -> ClusterClient.access(stub).join(request));
+                    program.client(AgentList.single(token.address(), "the token", token.channelCredentials()))) {
+                return client.write(stub -> ClusterClient.access(stub)
+                        .join(request.setSecret(token.secret()).build()));
             }
         }
     }

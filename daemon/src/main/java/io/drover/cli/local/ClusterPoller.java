@@ -67,9 +67,14 @@ public final class ClusterPoller {
 
     /** Lets the time between two polls pass. An interrupt ends it with a {@link CommandException}. */
     public static void pause() {
+        pause(INTERVAL);
+    }
+
+    /** Like {@link #pause()}, for another interval. */
+    public static void pause(Duration interval) {
         try {
             // The latch is never released; this is an interruptible sleep.
-            if (new CountDownLatch(1).await(INTERVAL.toMillis(), TimeUnit.MILLISECONDS)) {
+            if (new CountDownLatch(1).await(interval.toMillis(), TimeUnit.MILLISECONDS)) {
                 throw new IllegalStateException("a latch that nobody holds was released");
             }
         } catch (InterruptedException e) {

@@ -16,6 +16,7 @@ import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveNodeResponse;
+import java.util.Optional;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -129,7 +130,8 @@ final class FencingCommands {
 
         @Override
         protected ExitCode run(ClusterClient client) {
-            return carryOutChange(
+            Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, name);
+            ExitCode code = carryOutChange(
                     client,
                     "evict node " + name + " from the cluster; it rejoins if its agent is started again",
                     (stub, context) -> stub.removeNode(RemoveNodeRequest.newBuilder()
@@ -138,6 +140,10 @@ final class FencingCommands {
                             .setForce(force)
                             .build()),
                     RemoveNodeResponse::getEffectsList);
+            if (code == ExitCode.DONE) {
+                secrets.ifPresent(program()::note);
+            }
+            return code;
         }
     }
 

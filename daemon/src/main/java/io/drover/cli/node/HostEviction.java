@@ -123,9 +123,10 @@ final class HostEviction {
     /** The node's own certificate comes last, because no call succeeds after that. */
     private void planKeys(NodeRemoval removal, TlsFolder tls) {
         if (Files.exists(tls.authority())) {
-            removal.plan(
-                    "delete this host's copy of the cluster's certificate authority",
-                    () -> Files.delete(tls.authority()));
+            removal.plan("delete this host's copy of the cluster's certificate authority", () -> {
+                Files.deleteIfExists(tls.nextAuthority());
+                Files.delete(tls.authority());
+            });
         }
         removal.planRevocation("admin@" + name, AccessRole.ADMINISTRATOR);
         if (removal.certificatesOf(name, AccessRole.AGENT).isEmpty()) {

@@ -224,6 +224,18 @@ final class NodeRemoval {
         }
     }
 
+    /** Says what to do about the secrets on a host that is evicted in its absence; empty for a cluster without TLS. */
+    static Optional<String> adviceOnSecrets(ClusterClient client, String node) {
+        if (!client.hasCredentials()) {
+            return Optional.empty();
+        }
+        boolean hasAuthority =
+                certificates(client).stream().anyMatch(each -> each.getRole().equals(AccessRole.AGENT.toString()));
+        return Optional.of("the disks of " + node + " still hold the cluster's secrets; unless you wipe them, "
+                + (hasAuthority ? "run 'drover certs replace-ca', and then " : "")
+                + "change the BMC and mail passwords and the webhook secrets");
+    }
+
     List<CertificateStatus> certificatesOf(String holder, AccessRole role) {
         return certificates(client).stream()
                 .filter(each -> each.getName().equals(holder) && each.getRole().equals(role.toString()))

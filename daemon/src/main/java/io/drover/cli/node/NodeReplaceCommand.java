@@ -67,6 +67,7 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
         // Asked now, because the caller's credentials may be revoked by the end.
         List<Rack> racks = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
                 .getRacksList();
+        Optional<String> secrets = NodeRemoval.adviceOnSecrets(client, name);
         List<String> leftOut =
                 Inheritance.leftOut(name, next, racks, client.status().getVmsList());
         removal.planRevocation(name, AccessRole.AGENT);
@@ -80,6 +81,7 @@ final class NodeReplaceCommand extends WriteCommand.OfNode {
             return ExitCode.FAILED;
         }
         leftOut.forEach(program()::note);
+        secrets.ifPresent(program()::note);
         manualJoin.ifPresent(program()::note);
         program()
                 .printer()

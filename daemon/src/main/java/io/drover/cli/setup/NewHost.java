@@ -81,7 +81,8 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
                 throw refused(
                         ExitCode.REFUSED,
                         "this host is already a node: " + sign + " exists",
-                        "to start over, drain and evict the node, then delete " + config + " and empty " + data);
+                        "to start over, drain and evict the node, then delete " + config + " and empty " + data,
+                        "if it has only missed a replacement of the CA: drover certs rejoin TOKEN --config " + config);
             }
             Path folder = Stream.iterate(sign, Objects::nonNull, Path::getParent)
                     .filter(Files::exists)
@@ -112,7 +113,8 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         PrivateFiles.createFolder(data);
         PrivateFiles.createFolder(tls().path());
         LeaveMarks marks = new LeaveMarks(data);
-        for (Path stale : List.of(tls().trusted(), tls().identity(), marks.leaving(), marks.left())) {
+        for (Path stale :
+                List.of(tls().trusted(), tls().identity(), tls().nextAuthority(), marks.leaving(), marks.left())) {
             Files.deleteIfExists(stale);
         }
         PrivateFiles.write(tls().authority(), place.getAuthority());
@@ -139,7 +141,7 @@ public record NewHost(String address, List<Integer> ports, Optional<String> hype
         return "wrote " + clientFile + ", which lets this account administer the cluster";
     }
 
-    private static CommandException refused(ExitCode code, String why, String remedy) {
-        return CommandException.of(code, "this host is not set up", why, remedy);
+    private static CommandException refused(ExitCode code, String why, String... remedies) {
+        return CommandException.of(code, "this host is not set up", why, remedies);
     }
 }

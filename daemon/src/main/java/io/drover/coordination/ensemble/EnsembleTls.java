@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.net.Socket;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
+import java.util.List;
 import java.util.Optional;
 import java.util.Timer;
 import java.util.TimerTask;
@@ -23,6 +24,7 @@ import org.apache.zookeeper.server.ServerCnxn;
 import org.apache.zookeeper.server.ServerCnxnFactory;
 import org.apache.zookeeper.server.auth.X509AuthenticationProvider;
 import org.apache.zookeeper.server.quorum.LearnerHandler;
+import org.apache.zookeeper.server.quorum.QuorumCnxManager;
 import org.apache.zookeeper.server.quorum.QuorumPeer;
 import org.apache.zookeeper.server.quorum.UnifiedServerSocket.UnifiedSocket;
 import org.slf4j.Logger;
@@ -65,7 +67,14 @@ public final class EnsembleTls {
                         new TimerTask() {
                             @Override
                             public void run() {
+                                List<X509Certificate> trusted = tls.keys().trusted();
                                 refresh(clients);
+                                if (!tls.keys().trusted().containsAll(trusted)) {
+                                    // The sockets of elections cannot be inspected. They are opened again when they are
+                                    // needed.
+                                    Optional.ofNullable(server.getQuorumCnxManager())
+                                            .ifPresent(QuorumCnxManager::softHalt);
+                                }
                                 peersOf(server).forEach(EnsembleTls::closeIfRevoked);
                             }
                         },

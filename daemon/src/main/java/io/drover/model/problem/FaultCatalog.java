@@ -332,6 +332,14 @@ public final class FaultCatalog {
         return Fault.of(FaultKind.MAINTENANCE_FAILED, node, text);
     }
 
+    public static Fault credentialsExpire(String holder, String role, String serial, Instant at, Instant now) {
+        return Fault.of(
+                FaultKind.CREDENTIALS_EXPIRING,
+                holder,
+                "the credentials of " + holder + " (" + role + ", serial number " + serial
+                        + (at.isBefore(now) ? ") expired at " : ") expire at ") + at);
+    }
+
     public static Fault updateMissed(NodeId node, String why) {
         return Fault.of(FaultKind.UPDATE_MISSED, node, node + " was not updated: " + why);
     }
@@ -380,6 +388,9 @@ public final class FaultCatalog {
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
             case RESUME_MAINTENANCE ->
                 "to continue: drover maintenance resume; to end the rolling update: drover maintenance cancel";
+            case RENEW_CREDENTIALS ->
+                "if they are still needed, install new ones from 'drover certs issue' or your PKI;"
+                        + " then: drover certs revoke SERIAL";
             case UPDATE_HOST ->
                 "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
             case CHOOSE_COPY ->

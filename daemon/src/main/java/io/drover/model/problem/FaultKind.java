@@ -105,6 +105,9 @@ public enum FaultKind implements Labelled {
     MAINTENANCE_FAILED(Severity.WARNING, FaultRemedy.RESUME_NODE),
     /** A rolling update or window did not update a host, and no run has since. */
     UPDATE_MISSED(Severity.WARNING, FaultRemedy.UPDATE_HOST),
+    /** The credentials of a person or a program expire within 30 days, or have expired in the last seven. */
+    CREDENTIALS_EXPIRING(Severity.WARNING, FaultRemedy.RENEW_CREDENTIALS),
+
     /** News: a VM runs again after a crash. */
     VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
 

@@ -76,6 +76,9 @@ public enum FaultRemedy implements Labelled {
     /** Update the host in a rolling update, or dismiss its missed update. */
     UPDATE_HOST,
 
+    /** Issue new credentials if they are still needed, and revoke the old ones. */
+    RENEW_CREDENTIALS,
+
     /** Free some capacity, or change the rule. */
     MEND_RULE,
 

@@ -61,6 +61,7 @@ public final class FaultTitles {
             case UPDATE_MISSED ->
                 Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
                         + " not updated";
+            case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
             case VM_RESTARTED, MAINTENANCE_ENDED, OTHER -> lead.line();

@@ -39,6 +39,8 @@ async function planRevocations({ name }) {
   const all = answer.certificates;
   const own = all.filter((each) => each.name === { agent: name, administrator: "admin@" + name }[each.role]);
   const holders = new Set(own.filter((each) => !each.revoked).map((each) => each.name));
+  const unlessWiped = `The disks of ${name} still hold the cluster's secrets. Unless you wipe them,`;
+  const changePasswords = "change the BMC and mail passwords and the webhook secrets.";
   return {
     steps: [...holders].map((certificate) => ({
       text: `Revoke the certificates of ${certificate}`,
@@ -46,8 +48,11 @@ async function planRevocations({ name }) {
       request: { certificate, force: true },
     })),
     notes: own.length
-      ? []
-      : [`The cluster has no record of a certificate for ${name}. Revoke it manually: drover certs revoke SERIAL --force`],
+      ? [`${unlessWiped} run "drover certs replace-ca", and then ${changePasswords}`]
+      : [
+          `The cluster has no record of a certificate for ${name}. Revoke it manually: drover certs revoke SERIAL --force`,
+          `${unlessWiped} ${changePasswords}`,
+        ],
   };
 }
 

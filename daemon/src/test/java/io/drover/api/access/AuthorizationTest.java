@@ -8,6 +8,7 @@ import com.google.protobuf.Message;
 import io.drover.proto.client.DroverClient;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
+import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.HostServiceGrpc;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
@@ -178,7 +179,7 @@ class AuthorizationTest {
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"
                         + " ListHostVms GetRoleOwners RemoveRole RunChore GetGuestLog ListWatches ListLoad"
-                        + " ListEventSegments GetEventSegment"));
+                        + " AdvanceAuthority ListEventSegments GetEventSegment"));
 
         assertThat(allowed(as(AccessRole.VIEWER))).hasSameElementsAs(viewer);
         assertThat(allowed(as(AccessRole.OPERATOR))).hasSameElementsAs(operator);
@@ -270,6 +271,11 @@ class AuthorizationTest {
         assertThatThrownBy(stream::read).hasMessageContaining("is revoked");
         await().untilAsserted(() -> assertThat(received).containsExactly(report, Status.Code.CANCELLED));
         assertThat(allowed(channel)).containsExactly("Join");
+        Channel fresh = connect(caller.channelCredentials());
+        assertThat(allowed(fresh)).containsExactly("Join");
+        assertThatThrownBy(() ->
+                        ClusterServiceGrpc.newBlockingStub(fresh).getStatus(GetStatusRequest.getDefaultInstance()))
+                .hasMessageContaining("the certificate of caller is revoked");
     }
 
     @Test

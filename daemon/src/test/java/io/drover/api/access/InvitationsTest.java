@@ -84,6 +84,18 @@ class InvitationsTest {
     }
 
     @Test
+    void returningNodeGetsNoNewPlaceAndNeedsItsOwnToken() {
+        ensembleOf(3);
+        JoinRequest.Builder request = invite("hv2", "").toBuilder().clearServer();
+
+        assertThatThrownBy(() -> redeem(request.setReturningNode("hv3").build()))
+                .hasMessageContaining("it is for hv2");
+        assertThat(redeem(request.setReturningNode("hv2").build()).getServersList())
+                .isEmpty();
+        assertRefused(request.build());
+    }
+
+    @Test
     void tokenWorksOnceAndForAnHour() {
         JoinRequest superseded = invite("hv2", "");
         JoinRequest used = invite("hv2", "");

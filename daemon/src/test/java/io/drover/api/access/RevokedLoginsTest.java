@@ -63,7 +63,7 @@ class RevokedLoginsTest {
                     event -> {});
             exchange = new LedgerExchange(certificates, logins, Optional::empty);
             LoginLinks links = new LoginLinks(logins, "localhost:7480", true);
-            server = new AccessServer(certificates, exchange, null, logins, links, node -> false, event -> {});
+            server = new AccessServer(certificates, exchange, null, logins, links, null, node -> false, event -> {});
         }
 
         String link(CertifiedKey asking, String name) {

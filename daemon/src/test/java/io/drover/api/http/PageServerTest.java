@@ -76,6 +76,12 @@ class PageServerTest {
             assertThat(known.send(request, text).statusCode())
                     .as("on the open connection")
                     .isEqualTo(403);
+            assertThat(HttpClient.newBuilder()
+                            .sslContext(viewer.context(AccessRole.AGENT))
+                            .build()
+                            .send(request, text)
+                            .body())
+                    .contains("the certificate of monitoring is revoked");
         }
     }
 
