@@ -198,7 +198,7 @@ builtInProbes: true
   #
   # name      unique; required
   # type      webhook or email; required
-  # severity  warning (default) for all problems, or critical for lost nodes, VMs, quorum and fencing
+  # severity  warning (default) for all problems, or critical for failed hosts, hardware, VMs, storage and quorum
   # caFile    PEM file of the CAs trusted for the server's certificate; default: the system's trusted CAs
   # proxy     host:port of an HTTP proxy that needs no login, for webhooks and tokens; default: none
 ##  targets:

@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.api.notify.Notification;
 import io.drover.api.notify.NotifiedFaults;
 import io.drover.api.notify.Notifier;
+import io.drover.api.notify.ProblemEvents;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
@@ -38,11 +39,17 @@ public final class Onlooker implements Function<String, Map<String, List<String>
 
     private final Map<String, List<String>> seen = new TreeMap<>();
     private final List<Event> events = new ArrayList<>();
+    private final List<Notification> sent = new ArrayList<>();
+    private final List<Reason> logged = new ArrayList<>();
     private final DroverMetrics metrics = new DroverMetrics("test");
     private final StateWatch states = new StateWatch(reason -> record(SELF, reason));
     private final Notifier notifier;
     private GetStatusResponse status = GetStatusResponse.getDefaultInstance();
     private Play play;
+    private final ProblemEvents problems = new ProblemEvents(() -> Optional.of(status), reason -> {
+        record(SELF, reason);
+        logged.add(reason);
+    });
 
     /** Takes an empty folder for the notifier's file. */
     public Onlooker(Path folder) {
@@ -54,7 +61,11 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                 Optional.empty(),
                 new Webhook(Optional.empty(), Optional.empty(), Optional.empty(), true));
         notifier = new Notifier(
-                target, Duration.ZERO, this::notified, new NotifiedFaults(sender, folder.resolve("notified")), sender);
+                target,
+                Duration.ofSeconds(15),
+                this::notified,
+                new NotifiedFaults(sender, folder.resolve("notified")),
+                sender);
         metrics.statusFrom(() -> status);
         metrics.electionWon(1);
     }
@@ -101,10 +112,20 @@ public final class Onlooker implements Function<String, Map<String, List<String>
                             .filter(line -> line.matches("drover_(problem|node|vm|operation).*"))
                             .forEach(line -> note("metrics", line));
                     notifier.poll();
+                    problems.poll(now());
                 });
     }
 
+    List<Notification> sent() {
+        return sent;
+    }
+
+    List<Reason> loggedProblems() {
+        return logged;
+    }
+
     private void notified(Notification notification) {
+        sent.add(notification);
         notification.begun().forEach(fault -> note("notifications", "begun", fault.key()));
         notification.over().forEach(fault -> note("notifications", "over", fault.key()));
     }
@@ -168,8 +189,7 @@ public final class Onlooker implements Function<String, Map<String, List<String>
 
         @Override
         public Optional<List<Fault>> problems() {
-            return Optional.of(Stream.concat(FaultMessages.problems(status), FaultMessages.news(status))
-                    .toList());
+            return Optional.of(FaultMessages.all(status));
         }
 
         @Override

@@ -44,6 +44,10 @@ final class Incidents {
     private static final Set<EventKind> GOES_ON =
             EnumSet.of(EventKind.VM_STARTED, EventKind.VM_RESUMED, EventKind.VM_RESTORED, EventKind.VM_WORKS_AGAIN);
 
+    /** Warnings that can announce a failure, unlike remarks on settings, requests or updates. */
+    private static final Set<EventKind> SYMPTOMS =
+            EnumSet.of(EventKind.HEALTH, EventKind.NODE_ISOLATED, EventKind.NODE_STATE_CHANGED);
+
     private Incidents() {}
 
     /** The time from an incident's first failure to its last. */
@@ -97,6 +101,10 @@ final class Incidents {
         };
     }
 
+    private static boolean isSymptom(Event event) {
+        return isFailure(event) || (isBad(event) && isOneOf(SYMPTOMS, event));
+    }
+
     private static boolean isBad(Event event) {
         return event.getSeverity() != io.drover.proto.v1.Severity.SEVERITY_INFO;
     }
@@ -116,7 +124,7 @@ final class Incidents {
         outages.forEach(outage -> subjects.add(outage.getSource()));
         Optional<Event> firstSign = between(events, span.needsFrom(), span.first())
                 .filter(event ->
-                        isBad(event) && subjects.contains(event.getSubject()) && !hasCleared(event, span, events))
+                        isSymptom(event) && subjects.contains(event.getSubject()) && !hasCleared(event, span, events))
                 .findFirst();
         Instant end = outages.stream()
                 .map(outage -> Times.fromProto(outage.getSince()).plus(Times.fromProto(outage.getLength())))

@@ -10,6 +10,7 @@ import io.drover.api.events.EventJournal;
 import io.drover.api.history.EventArchive;
 import io.drover.api.history.EventReplicator;
 import io.drover.api.history.Histories;
+import io.drover.api.notify.ProblemEvents;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -288,6 +289,9 @@ final class Agent implements AutoCloseable {
                                 .recentPolls()
                                 .forEach(poll -> histories.addPoll(
                                         poll, node.node().facts().flatMap(HostFacts::bootedAt))));
+        ProblemEvents problems = new ProblemEvents(access::ownStatus, reasons::tell);
+        closing.add("problem events", new EventLoop("drover-problems", clock, Thread.NORM_PRIORITY))
+                .every(ProblemEvents.POLL_EVERY, () -> problems.poll(clock.instant()));
         Supplier<List<VmId>> newGuests = () -> loop.ask(
                         () -> CompletableFuture.completedFuture(node.node().guestsToAdd()))
                 .join();

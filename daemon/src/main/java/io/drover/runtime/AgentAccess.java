@@ -182,6 +182,16 @@ final class AgentAccess implements ClusterAccess {
         return statuses.get();
     }
 
+    /** Waits for the status; empty unless this node coordinates. */
+    Optional<GetStatusResponse> ownStatus() {
+        return coordinates
+                ? status().thenApply(Optional::of)
+                        .exceptionally(resigned -> Optional.empty())
+                        .toCompletableFuture()
+                        .join()
+                : Optional.empty();
+    }
+
     private CompletionStage<GetStatusResponse> buildStatus() {
         return orLastRound(view(), VIEW_AGE_MAX).thenApplyAsync(this::picture);
     }
@@ -304,6 +314,7 @@ final class AgentAccess implements ClusterAccess {
 
     private GetStatusResponse withoutCoordinator(GetStatusResponse.Builder status, Fault why) {
         FaultMessages.setProblems(status, List.of(why));
+        FaultMessages.setNews(status, List.of());
         // Without a coordinator the settings are not read, so advice about them would be wrong.
         return status.clearAdvice()
                 .setCluster(cluster)

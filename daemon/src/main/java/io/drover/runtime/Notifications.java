@@ -44,7 +44,6 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 
 /** Connects notifiers to this agent. An agent without the section {@code notifications} never loads it. */
 record Notifications(
@@ -144,8 +143,7 @@ record Notifications(
         GetStatusRequest request = GetStatusRequest.newBuilder().setPageSize(1).build();
         try {
             GetStatusResponse status = StatusPages.call(service, ClusterServiceGrpc.getGetStatusMethod(), request);
-            return Optional.of(Stream.concat(FaultMessages.problems(status), FaultMessages.news(status))
-                    .toList());
+            return Optional.of(FaultMessages.all(status));
         } catch (RequestException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();
         }

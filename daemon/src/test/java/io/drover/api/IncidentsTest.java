@@ -122,4 +122,14 @@ class IncidentsTest {
 
         assertThat(until(Instant.MAX).getOutages(0).getLength().getSeconds()).isEqualTo(14);
     }
+
+    @Test
+    void aRemarkOnAnInvolvedHostOrVmIsNoSymptom() {
+        at(9000, Severity.WARNING, Topic.OPERATION, "hv2", "could not be drained now");
+        at(9001, Severity.WARNING, Topic.VM, "db", "is named by a rule");
+        at(9002, Severity.WARNING, Topic.DRAIN, "hv2", "its drain has failed");
+        at(9060, Severity.WARNING, Topic.VM, "db", "was found not running: its system has crashed");
+
+        assertThat(until(Instant.MAX).getFirstSign().getText()).startsWith("was found not running");
+    }
 }

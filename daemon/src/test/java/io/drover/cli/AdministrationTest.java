@@ -7,6 +7,7 @@ import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVoterRequest;
 import io.drover.proto.v1.AffinityKind;
 import io.drover.proto.v1.ArmRequest;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClusterSettingsRecord;
 import io.drover.proto.v1.ConfirmNodeDeadRequest;
@@ -96,7 +97,7 @@ class AdministrationTest {
                         fence node node1 (Paused, last heartbeat 0.4 s ago)
                           - the voters revoke the node's lease, and its fencing device, if any, powers it off
                           - these VMs are turned off without a guest shutdown: web1
-                          - when the node is fenced, the VMs start on other hosts
+                          - these VMs start on other hosts when the node is fenced: web1
                         to confirm, type node1: nothing was changed
                         """);
         assertThat(contexts()).extracting(RequestContext::getDryRun).containsExactly(true);
@@ -141,8 +142,7 @@ class AdministrationTest {
                         .setFailover(FailoverPolicy.newBuilder().setDisarmed(true)))
                 .build());
         assertThat(drover("node fence node1 --dry-run").out())
-                .contains(
-                        "the VMs start on other hosts (only after 'drover arm', because automatic failover is suspended)");
+                .contains("when the node is fenced (only after 'drover arm', because automatic failover is suspended)");
         assertThat(drover("status").out()).contains("Degraded, quorate, disarmed\n");
     }
 
@@ -286,5 +286,20 @@ class AdministrationTest {
 
     private Run at(String answer) {
         return new Run(home).agents(cluster.address()).atTerminal(answer);
+    }
+
+    @Test
+    void fencingPromisesNoStartForAVmThatDoesNotFailOver() {
+        var status = Samples.status().toBuilder();
+        status.getVmsBuilderList().forEach(vm -> vm.setCare(Care.CARE_MOVED).setMessage("drover vm remove x"));
+        cluster.status(status.build());
+
+        for (String command : List.of("fence", "confirm-dead")) {
+            assertThat(drover("node " + command + " node1 --reason off --dry-run")
+                            .out())
+                    .contains("do not fail over, and stay off: web1")
+                    .doesNotContain("start on other hosts");
+        }
+        assertThat(drover("vm list").out()).contains("migration only, drover vm remove x\n");
     }
 }

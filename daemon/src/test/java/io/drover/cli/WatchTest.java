@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import io.drover.proto.v1.MoveProgressOfVm;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.Severity;
+import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.WatchOperationRequest;
 import io.drover.proto.v1.WatchOperationResponse;
 import java.io.IOException;
@@ -59,6 +60,29 @@ class WatchTest {
                         12:00:00  drain of node1: Completed, node1 is empty
                         drain of node1 completed in 12 s: node1 is empty
                         """);
+    }
+
+    @Test
+    void furtherAttemptsAndTheVerdictDoNotRepeatACause() {
+        String cause = "the target refuses the connection";
+        WatchOperationResponse.Builder picture = RUNNING.toBuilder();
+        var operation = picture.getOperationBuilder().clearSteps().clearDeadline();
+        var step = operation
+                .addStepsBuilder()
+                .setVm("web1")
+                .setState(StepState.STEP_STATE_WAITING)
+                .setMessage(cause);
+        WatchOperationResponse first = picture.build();
+        step.setAttempts(2);
+        WatchOperationResponse second = picture.build();
+        step.setState(StepState.STEP_STATE_FAILED);
+        operation.setState(OperationState.OPERATION_STATE_FAILED).setMessage(cause);
+        cluster.pictures(first, second, picture.build());
+
+        assertThat(run().drover("op", "watch", "op-7").err().lines())
+                .contains("12:00:00  web1: failed, attempt 2: as before")
+                .filteredOn(line -> line.contains(cause))
+                .containsExactly("12:00:00  web1: waiting: " + cause, "drover: drain of node1 failed: " + cause);
     }
 
     @Test

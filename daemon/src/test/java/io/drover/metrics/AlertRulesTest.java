@@ -38,7 +38,10 @@ class AlertRulesTest {
         assertThat(inRules("kind=\"(\\w+)\""))
                 .containsExactlyInAnyOrderElementsOf(Arrays.stream(FaultKind.values())
                         .filter(kind -> !EnumSet.of(
-                                        FaultKind.NO_COORDINATOR, FaultKind.VM_RESTARTED, FaultKind.MAINTENANCE_ENDED)
+                                        FaultKind.NO_COORDINATOR,
+                                        FaultKind.FAILOVER,
+                                        FaultKind.VM_RESTARTED,
+                                        FaultKind.MAINTENANCE_ENDED)
                                 .contains(kind))
                         .map(FaultKind::label)
                         .toList());

@@ -94,8 +94,8 @@ public final class Uptimes {
         Queue<Lapse> latest = new PriorityQueue<>(
                 Comparator.comparingLong(lapse -> lapse.getSince().getSeconds()));
         for (String vm : index.names()) {
-            for (PeriodMap.Part<DownReason> part : downtime(vm).parts()) {
-                if (part.value().cause() == OutageCause.HOST_LOST && part.from().isBefore(until)) {
+            for (PeriodMap.Part<DownReason> part : hostOutagesOf(vm)) {
+                if (part.from().isBefore(until)) {
                     latest.add(lapse(vm, part));
                 }
                 if (latest.size() > limit) {
@@ -106,6 +106,18 @@ public final class Uptimes {
         return latest.stream()
                 .sorted(Comparator.comparing(Lapse::getVm, NameOrder::compare))
                 .toList();
+    }
+
+    /** Returns each outage from the loss of its host on, even if the VM was paused or hung before. */
+    private List<PeriodMap.Part<DownReason>> hostOutagesOf(String vm) {
+        PeriodMap<DownReason> lost = new PeriodMap<>();
+        for (PeriodMap.Part<DownReason> part : downtime(vm).parts()) {
+            DownReason first = lost.before(part.from()).orElse(part.value());
+            if (first.cause() == OutageCause.HOST_LOST && part.value().cause().isUnplanned()) {
+                lost.put(part.from(), part.to(), first);
+            }
+        }
+        return lost.parts();
     }
 
     private Lapse lapse(String vm, PeriodMap.Part<DownReason> part) {
@@ -135,7 +147,7 @@ public final class Uptimes {
             }
         }
         List<VmOutage> outages = membership.parts().stream()
-                .flatMap(member -> down.parts(member.from(), member.to()).stream())
+                .flatMap(member -> joined(down.parts(member.from(), member.to())).parts().stream())
                 .filter(part -> !part.value().isUnknown()
                         && part.to().isAfter(since)
                         && part.from().isBefore(until))
@@ -183,14 +195,23 @@ public final class Uptimes {
             }
         }
         new UnseenTime(down, presumed, runs).resolve();
-        // An outage keeps its first cause and host.
-        for (PeriodMap.Part<DownReason> part : down.parts()) {
-            OutageCause cause = part.value().cause();
-            down.before(part.from())
-                    .filter(first -> first.cause() == cause || (first.cause().isUnplanned() && cause.isUnplanned()))
-                    .ifPresent(first -> down.put(part.from(), part.to(), first));
-        }
         return down;
+    }
+
+    /** Joins the consecutive parts of each outage, which keeps its first cause and host. */
+    private static PeriodMap<DownReason> joined(List<PeriodMap.Part<DownReason>> parts) {
+        PeriodMap<DownReason> outages = new PeriodMap<>();
+        for (PeriodMap.Part<DownReason> part : parts) {
+            OutageCause cause = part.value().cause();
+            outages.put(
+                    part.from(),
+                    part.to(),
+                    outages.before(part.from())
+                            .filter(first ->
+                                    first.cause() == cause || (first.cause().isUnplanned() && cause.isUnplanned()))
+                            .orElse(part.value()));
+        }
+        return outages;
     }
 
     private static Uptime.Builder sum(

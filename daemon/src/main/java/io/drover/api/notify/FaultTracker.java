@@ -1,14 +1,21 @@
 package io.drover.api.notify;
 
+import io.drover.model.TimeOrder;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Decides which faults a target has yet to hear about. Has no input, output or clock; for one thread. */
@@ -16,7 +23,19 @@ final class FaultTracker {
     /** Bounds the messages, what waits for a target that is down, and what is stored. */
     static final int OF_A_KIND_MAX = 50;
 
+    /** How long the message about a failed host waits for the outcome of its failover. */
+    private static final Duration FAILOVER_WAIT = Duration.ofMinutes(2);
+
+    /** An election is no news by itself: the next coordinator reports the failed host. */
+    private static final Duration ELECTION_WAIT = Duration.ofSeconds(45);
+
+    private static final Set<FaultKind> PREVENT_FAILOVERS = EnumSet.of(FaultKind.DISARMED, FaultKind.NO_QUORUM);
+
     private final Duration after;
+    private final Predicate<Fault> isWanted;
+
+    /** The faults as this tracker has told them. Releases up to 0.5.0 drop their causes from the shared list. */
+    private final Map<String, Fault> toldHere = new HashMap<>();
 
     /** Since when each fault has differed from what the target was told. */
     private final Map<String, Instant> differsSince = new HashMap<>();
@@ -26,13 +45,19 @@ final class FaultTracker {
 
     /** What to tell now. */
     record News(List<Fault> begun, List<Fault> over) {
+        /** Returns those of the faults that are over whose end is worth telling. */
+        List<Fault> ended() {
+            return over.stream().filter(fault -> fault.kind().hasEnd()).toList();
+        }
+
         boolean isEmpty() {
             return begun.isEmpty() && over.isEmpty();
         }
     }
 
     /** Creates a tracker that ignores changes that last less than this. */
-    FaultTracker(Duration after) {
+    FaultTracker(Duration after, Predicate<Fault> isWanted) {
+        this.isWanted = isWanted;
         this.after = after;
     }
 
@@ -40,32 +65,87 @@ final class FaultTracker {
      * Takes one look at the cluster.
      *
      * @param delay how much longer than usual a change must last
-     * @param isComplete whether a fault that is not seen is really gone
      * @param told the faults that the target takes to be present, by key
      */
-    News poll(Instant now, Duration delay, List<Fault> seen, boolean isComplete, Map<String, Fault> told) {
-        Map<String, Fault> present = new LinkedHashMap<>();
-        seen.forEach(fault -> present.put(fault.key(), fault));
-        Map<String, Fault> differing = new LinkedHashMap<>(present);
-        if (isComplete) {
-            differing.putAll(told);
+    News poll(Instant now, Duration delay, List<Fault> seen, Map<String, Fault> told) {
+        toldHere.keySet().retainAll(told.keySet());
+        waiting.values().removeIf(fault -> !isNews(fault, told));
+        List<Fault> gone = gone(seen, told);
+        Set<String> differing = Stream.concat(seen.stream().filter(fault -> isNews(fault, told)), gone.stream())
+                .map(Fault::key)
+                .collect(Collectors.toSet());
+        differsSince.keySet().retainAll(differing);
+        differing.forEach(key -> differsSince.putIfAbsent(key, now));
+
+        Instant time = now.minus(delay);
+        boolean mayFailOver = seen.stream().noneMatch(fault -> PREVENT_FAILOVERS.contains(fault.kind()));
+        boolean awaitsFailover = false;
+        for (FaultGroup group : FaultGroup.of(seen)) {
+            List<Fault> untold =
+                    group.all().filter(fault -> isNews(fault, told)).toList();
+            FaultKind kind = group.lead().kind();
+            if (kind == FaultKind.NODE_DOWN || kind == FaultKind.FAILOVER) {
+                // All that follows from a failed host goes into one message.
+                Duration least = mayFailOver && group.all().anyMatch(FaultTracker::isFailingOver)
+                        ? FAILOVER_WAIT
+                        : Duration.ZERO;
+                if (lasting(untold, least, time).isEmpty()) {
+                    awaitsFailover |= !untold.isEmpty();
+                } else {
+                    enqueue(untold, told);
+                }
+            } else {
+                enqueue(lasting(untold, kind == FaultKind.NO_COORDINATOR ? ELECTION_WAIT : Duration.ZERO, time), told);
+            }
         }
-        differing.keySet().removeIf(key -> present.containsKey(key) && told.containsKey(key));
-        differsSince.keySet().retainAll(differing.keySet());
-        waiting.keySet().removeAll(told.keySet());
-        List<Fault> over = new ArrayList<>();
-        differing.forEach((key, fault) -> {
-            if (now.isBefore(
-                    differsSince.computeIfAbsent(key, first -> now).plus(after).plus(delay))) {
-                return;
+        // A failed host hides the earlier problems of its VMs, which is not worth a message of its own.
+        return new News(List.copyOf(waiting.values()), awaitsFailover ? List.of() : lasting(gone, Duration.ZERO, time));
+    }
+
+    /** A fault is told again when it turns critical, and a failover when it has finished. */
+    private boolean isNews(Fault fault, Map<String, Fault> told) {
+        return isWanted.test(fault)
+                && Stream.of(told, toldHere)
+                        .map(faults -> faults.get(fault.key()))
+                        .filter(Objects::nonNull)
+                        .allMatch(before -> (fault.isCritical() && !before.isCritical())
+                                || (before.cause() == Cause.IN_PROGRESS && fault.cause() != Cause.IN_PROGRESS));
+    }
+
+    private List<Fault> gone(List<Fault> seen, Map<String, Fault> told) {
+        boolean isIncomplete = seen.stream()
+                .anyMatch(fault -> fault.kind() == FaultKind.NO_COORDINATOR || fault.cause() == Cause.TOO_MANY);
+        Set<String> present = seen.stream().filter(isWanted).map(Fault::key).collect(Collectors.toSet());
+        return isIncomplete
+                ? List.of()
+                : told.values().stream()
+                        .filter(fault -> !present.contains(fault.key()))
+                        .toList();
+    }
+
+    private static boolean isFailingOver(Fault fault) {
+        return switch (fault.kind()) {
+            case NODE_DOWN -> fault.cause() != Cause.HOST_DOWN && !fault.vms().isEmpty();
+            case VM_DOWN -> fault.cause() == Cause.HOST_DOWN;
+            default -> fault.cause() == Cause.IN_PROGRESS;
+        };
+    }
+
+    /** Returns the faults whose change has lasted as long as usual, and at least the given time. */
+    private List<Fault> lasting(List<Fault> faults, Duration least, Instant now) {
+        Instant latest = now.minus(TimeOrder.longer(after, least));
+        return faults.stream()
+                .filter(fault -> !differsSince.getOrDefault(fault.key(), now).isAfter(latest))
+                .toList();
+    }
+
+    private void enqueue(List<Fault> faults, Map<String, Fault> told) {
+        for (Fault fault : faults) {
+            if (told.containsKey(fault.key())
+                    || count(fault.kind(), told) + count(fault.kind(), waiting) < OF_A_KIND_MAX) {
+                waiting.put(fault.key(), fault);
             }
-            if (told.containsKey(key)) {
-                over.add(fault);
-            } else if (count(fault.kind(), told) + count(fault.kind(), waiting) < OF_A_KIND_MAX) {
-                waiting.put(key, fault);
-            }
-        });
-        return new News(List.copyOf(waiting.values()), over);
+        }
     }
 
     private static long count(FaultKind kind, Map<String, Fault> faults) {
@@ -74,6 +154,7 @@ final class FaultTracker {
 
     /** Starts the wait anew for faults that have been told. */
     void told(News news) {
+        news.begun().forEach(fault -> toldHere.put(fault.key(), fault));
         Stream.concat(news.begun().stream(), news.over().stream()).forEach(fault -> differsSince.remove(fault.key()));
     }
 

@@ -2,11 +2,17 @@ package io.drover.api.notify;
 
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultGroup;
+import io.drover.model.problem.FaultTitles;
+import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -26,32 +32,48 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
 
     private static List<Fault> worstFirst(List<Fault> faults) {
         return faults.stream()
-                .sorted(Comparator.comparing(fault -> !fault.kind().isCritical()))
+                .sorted(Comparator.comparing(fault -> !fault.isCritical()))
                 .toList();
     }
 
-    static String severity(Fault fault) {
-        return fault.kind().isCritical() ? "critical" : "warning";
+    /** One line with the title of the worst problem. */
+    public String title() {
+        List<List<String>> sections = sections();
+        return "[" + cluster + "] " + Summaries.cut(sections.get(0).get(0), TITLE_MAX)
+                + (sections.size() > 1 ? " (and " + (sections.size() - 1) + " more)" : "");
     }
 
-    /** One line that names the worst fault. */
-    String title() {
-        List<String> lines = lines();
-        String first = lines.get(0);
-        return "[" + cluster + "] " + (first.length() > TITLE_MAX ? first.substring(0, TITLE_MAX) + "..." : first)
-                + (lines.size() > 1 ? " (and " + (lines.size() - 1) + " more)" : "");
-    }
-
-    String text() {
-        return String.join("\n", lines()) + "\n\nDrover cluster " + cluster + ", sent by " + sender + " at "
+    /** The whole message as plain text. */
+    public String text() {
+        return sections().stream()
+                        .map(lines -> String.join("\n  ", lines) + "\n\n")
+                        .collect(Collectors.joining()) + "Drover cluster " + cluster + ", sent by " + sender + " at "
                 + at.truncatedTo(ChronoUnit.SECONDS) + ". \"drover status\" shows the present state.";
     }
 
-    private List<String> lines() {
-        List<String> lines = Stream.concat(
-                        begun.stream().map(fault -> severity(fault).toUpperCase(Locale.ROOT) + ": " + fault.line()),
-                        over.stream().map(fault -> "OVER: " + fault.line()))
+    /** Returns the lines of each cause. The first is its heading. */
+    private List<List<String>> sections() {
+        List<List<String>> sections = Stream.concat(
+                        FaultGroup.of(begun).stream().map(Notification::beginning),
+                        FaultGroup.of(over).stream().map(Notification::end))
                 .toList();
-        return lines.isEmpty() ? List.of("TEST: notifications reach you") : lines;
+        return sections.isEmpty() ? List.of(List.of("TEST: notifications reach you")) : sections;
+    }
+
+    private static List<String> beginning(FaultGroup group) {
+        List<String> lines = new ArrayList<>();
+        lines.add(FaultTitles.severity(group.isCritical()).toUpperCase(Locale.ROOT) + ": " + FaultTitles.of(group));
+        group.all().map(FaultTitles::details).forEach(lines::addAll);
+        String toDo = FaultCatalog.toDo(group.lead());
+        if (!toDo.isEmpty()) {
+            lines.add("to do: " + toDo);
+        }
+        return lines;
+    }
+
+    private static List<String> end(FaultGroup group) {
+        return Stream.concat(
+                        Stream.of("OVER: " + FaultTitles.of(group)), group.all().map(fault -> "was: " + fault.line()))
+                .toList();
     }
 }

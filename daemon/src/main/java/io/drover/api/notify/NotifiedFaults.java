@@ -2,6 +2,9 @@ package io.drover.api.notify;
 
 import io.drover.api.notify.FaultTracker.News;
 import io.drover.coordination.NoticeBoard;
+import io.drover.model.Labelled;
+import io.drover.model.NodeId;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.platform.files.PrivateFiles;
@@ -14,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -21,8 +25,8 @@ import org.slf4j.LoggerFactory;
  * What one target was notified of, and which agents notify it. Both are on the notice board. For outages of the board, a
  * file keeps the agents and what has been sent meanwhile. Blocks; for one thread.
  *
- * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless they would find the
- * fault's kind and subject in that text, both follow after tabs. The file has a line with the agents, then the same.
+ * <p>The board has one fault's text on each line, as releases up to 0.3.0 expect it. Unless that text
+ * tells all, the kind, subject, cause and nodes follow after tabs. The file has a line with the agents, then the same.
  */
 public final class NotifiedFaults {
     private static final Logger LOG = LoggerFactory.getLogger(NotifiedFaults.class);
@@ -103,14 +107,34 @@ public final class NotifiedFaults {
 
     private static String line(Fault fault) {
         boolean isRecognized = LegacyMessages.fault(fault.line()).key().equals(fault.key());
-        return isRecognized
+        String nodes = fault.nodes().stream().map(NodeId::value).collect(Collectors.joining(" "));
+        return isRecognized && fault.cause() == Cause.NONE && nodes.isEmpty()
                 ? fault.line()
-                : String.join("\t", fault.line(), fault.kind().label(), fault.subject());
+                : String.join(
+                        "\t",
+                        fault.line(),
+                        fault.kind().label(),
+                        fault.subject(),
+                        fault.cause().label(),
+                        nodes);
     }
 
     private static Fault fault(String line) {
         String[] parts = line.split("\t", -1);
-        return parts.length < 3 ? LegacyMessages.fault(line) : Fault.labelled(parts[1], parts[2], parts[0]);
+        Fault fault = parts.length < 3 ? LegacyMessages.fault(line) : Fault.labelled(parts[1], parts[2], parts[0]);
+        if (parts.length < 5) {
+            return fault;
+        }
+        try {
+            List<NodeId> nodes = Stream.of(parts[4].split(" ", -1))
+                    .filter(name -> !name.isEmpty())
+                    .map(NodeId::new)
+                    .toList();
+            return fault.because(Labelled.find(Cause.class, parts[3]).orElse(Cause.NONE))
+                    .affecting(nodes, List.of());
+        } catch (IllegalArgumentException damaged) {
+            return fault;
+        }
     }
 
     private void save() {

@@ -7,10 +7,8 @@ import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
-import io.drover.model.problem.FaultKind;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
@@ -76,7 +74,7 @@ public final class Notifier {
         this.courier = courier;
         this.told = told;
         this.agent = agent;
-        this.tracker = new FaultTracker(after);
+        this.tracker = new FaultTracker(after, fault -> fault.isCritical() || !target.isCriticalOnly());
         this.newcomerUntil = agent.now().plus(NEWCOMER);
         // The comma sorts before all characters of a name.
         this.entry = agent.self() + "," + agent.address();
@@ -121,20 +119,14 @@ public final class Notifier {
     }
 
     private News news(List<Fault> faults, Duration delay) {
-        boolean isComplete = faults.stream()
-                .noneMatch(fault -> fault.kind() == FaultKind.NO_COORDINATOR || fault.cause() == Cause.TOO_MANY);
-        List<Fault> wanted = faults.stream()
-                .filter(fault -> fault.kind().isCritical() || !target.isCriticalOnly())
-                .toList();
-        return tracker.poll(agent.now(), delay, wanted, isComplete, told.faults());
+        return tracker.poll(agent.now(), delay, faults, told.faults());
     }
 
     private void send(News news) {
         if (news.isEmpty() || agent.now().isBefore(notBefore)) {
             return;
         }
-        List<Fault> over =
-                news.over().stream().filter(fault -> fault.kind().hasEnd()).toList();
+        List<Fault> over = news.ended();
         if (news.begun().isEmpty() && over.isEmpty()) {
             remember(news);
             return;

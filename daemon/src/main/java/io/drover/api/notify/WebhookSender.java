@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.json.ProtoJson;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultTitles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -93,7 +94,7 @@ record WebhookSender(Webhook webhook, WebClient client, Secrets secrets) impleme
         faults.forEach(fault -> array.addObject()
                 .put("kind", fault.kind().label())
                 .put("subject", fault.subject())
-                .put("severity", Notification.severity(fault))
+                .put("severity", FaultTitles.severity(fault.isCritical()))
                 .put("text", fault.line()));
     }
 }

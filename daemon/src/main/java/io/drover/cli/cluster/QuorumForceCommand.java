@@ -96,7 +96,8 @@ final class QuorumForceCommand extends WriteCommand {
         String title = "force quorum with only the reachable nodes";
         if (status.getQuorum().getSpare() < 0 && !silent.isEmpty()) {
             title += "\n  - you confirm that these nodes are off, which Drover cannot verify: " + silent
-                    + "\n  - their VMs start on other hosts immediately; a VM that is still running on its"
+                    + "\n  - their highly available VMs start on other hosts immediately;"
+                    + " a VM that is still running on its"
                     + " old host will corrupt its disks";
         }
         if (isDryRun()) {

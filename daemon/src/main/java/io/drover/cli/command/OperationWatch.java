@@ -82,7 +82,8 @@ public final class OperationWatch {
         List<String> remedies = new ArrayList<>();
         for (OperationStep step : operation.getStepsList()) {
             if (step.getState() != StepState.STEP_STATE_DONE) {
-                left.add(step.getVm() + " is left" + (step.getMessage().isEmpty() ? "" : ": " + step.getMessage()));
+                boolean isInSummary = operation.getMessage().contains(step.getMessage());
+                left.add(step.getVm() + " is left" + (isInSummary ? "" : ": " + step.getMessage()));
                 if (!step.getRemedy().isEmpty() && !remedies.contains(step.getRemedy())) {
                     remedies.add(step.getRemedy());
                 }

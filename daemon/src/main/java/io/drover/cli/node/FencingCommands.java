@@ -6,17 +6,24 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.ExitCode;
+import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClearQuarantineResponse;
 import io.drover.proto.v1.ConfirmNodeDeadRequest;
 import io.drover.proto.v1.ConfirmNodeDeadResponse;
+import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.FenceNodeResponse;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.RemoveNodeRequest;
 import io.drover.proto.v1.RemoveNodeResponse;
+import io.drover.proto.v1.VmPriority;
+import io.drover.proto.v1.VmStatus;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
@@ -40,7 +47,7 @@ final class FencingCommands {
             String vms = node.getVmsCount() == 0
                     ? "\n  - the node has no VMs"
                     : "\n  - these VMs are turned off without a guest shutdown: " + String.join(", ", node.getVmsList())
-                            + "\n  - when the node is fenced, the VMs start on other hosts" + unlessDisarmed(status);
+                            + outlook(status, node, "when the node is fenced");
             return carryOutDanger(
                     client,
                     "fence node " + asItIs(node)
@@ -79,9 +86,7 @@ final class FencingCommands {
             NodeStatus node = Lookup.nodeToFence(status, name);
             String vms = node.getVmsCount() == 0
                     ? "\n  - the node has no VMs"
-                    : "\n  - these VMs start on other hosts immediately" + unlessDisarmed(status) + ": "
-                            + String.join(", ", node.getVmsList())
-                            + "\n  - VMs that are not highly available stay off until you run: drover vm start"
+                    : outlook(status, node, "immediately")
                             + "\n  - a VM that is still running on the node will run twice (split brain) and"
                             + " corrupt its disks";
             return carryOutDanger(
@@ -145,6 +150,33 @@ final class FencingCommands {
             }
             return code;
         }
+    }
+
+    /** Says which of a node's VMs fail over, and which do not. */
+    private static String outlook(GetStatusResponse status, NodeStatus node, String when) {
+        Set<String> manual = status.getVmsList().stream()
+                .filter(FencingCommands::staysOff)
+                .map(VmStatus::getName)
+                .collect(Collectors.toSet());
+        return listed(
+                        "these VMs start on other hosts " + when + unlessDisarmed(status),
+                        node.getVmsList().stream()
+                                .filter(vm -> !manual.contains(vm))
+                                .toList())
+                + listed(
+                        "these VMs do not fail over, and stay off",
+                        node.getVmsList().stream().filter(manual::contains).toList());
+    }
+
+    private static boolean staysOff(VmStatus vm) {
+        return vm.getCare() == Care.CARE_WATCHED
+                || vm.getCare() == Care.CARE_MOVED
+                || vm.getPriority() == VmPriority.VM_PRIORITY_NO_AUTO_START
+                || vm.getDesired() == DesiredState.DESIRED_STATE_OFF;
+    }
+
+    private static String listed(String label, List<String> vms) {
+        return vms.isEmpty() ? "" : "\n  - " + label + ": " + String.join(", ", vms);
     }
 
     private static String asItIs(NodeStatus node) {

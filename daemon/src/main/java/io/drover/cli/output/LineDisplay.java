@@ -18,6 +18,9 @@ public final class LineDisplay implements ProgressDisplay {
     private final ZoneId zone;
     private final Map<String, String> shown = new HashMap<>();
 
+    /** Each VM's last message, which its further attempts do not repeat. */
+    private final Map<String, String> messages = new HashMap<>();
+
     /** Each printed line starts with the time of day. */
     public LineDisplay(PrintStream out, InstantSource clock, ZoneId zone) {
         this.out = out;
@@ -29,24 +32,47 @@ public final class LineDisplay implements ProgressDisplay {
     public void update(WatchOperationResponse picture) {
         OperationRecord operation = picture.getOperation();
         for (OperationStep step : operation.getStepsList()) {
-            showIfNew("vm " + step.getVm(), step.getVm() + ": " + describe(step));
+            show(step);
         }
         if (operation.getCancelRequested() && operation.getState() == OperationState.OPERATION_STATE_RUNNING) {
             showIfNew("cancel", StateLabels.title(operation) + ": cancelling");
         }
         if (operation.getState() != OperationState.OPERATION_STATE_RUNNING) {
+            boolean isTold = operation.getMessage().isEmpty() || messages.containsValue(operation.getMessage());
             showIfNew(
                     "end",
                     StateLabels.title(operation) + ": " + StateLabels.of(operation.getState())
-                            + (operation.getMessage().isEmpty() ? "" : ", " + operation.getMessage()));
+                            + (isTold ? "" : ", " + operation.getMessage()));
+        }
+    }
+
+    private void show(OperationStep step) {
+        String state = step.getVm() + ": " + describe(step);
+        String message = OperationView.withRemedy(step.getMessage(), step.getRemedy());
+        if (!isNew("vm " + step.getVm(), state + message)) {
+            return;
+        }
+        if (message.isEmpty()) {
+            print(state);
+        } else {
+            boolean isRepeated = step.getMessage().equals(messages.put(step.getVm(), step.getMessage()));
+            print(state + ": " + (isRepeated ? "as before" : message));
         }
     }
 
     private void showIfNew(String about, String text) {
-        if (!text.equals(shown.put(about, text))) {
-            out.println(Quantities.clock(clock.instant(), zone) + "  " + Printable.line(text));
-            out.flush();
+        if (isNew(about, text)) {
+            print(text);
         }
+    }
+
+    private boolean isNew(String about, String text) {
+        return !text.equals(shown.put(about, text));
+    }
+
+    private void print(String text) {
+        out.println(Quantities.clock(clock.instant(), zone) + "  " + Printable.line(text));
+        out.flush();
     }
 
     private static String describe(OperationStep step) {
@@ -62,7 +88,6 @@ public final class LineDisplay implements ProgressDisplay {
             text.append(", attempt ").append(step.getAttempts());
         }
         // The figures are left to the final table, because the source corrects them after the move has ended.
-        String message = OperationView.withRemedy(step.getMessage(), step.getRemedy());
-        return message.isEmpty() ? text.toString() : text + ": " + message;
+        return text.toString();
     }
 }

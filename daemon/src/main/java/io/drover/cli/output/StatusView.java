@@ -142,7 +142,8 @@ public final class StatusView {
             case CARE_MOVED -> "migration only";
             default -> "";
         };
-        return Stream.of(vm.getMessage(), vm.hasMove() ? vm.getMove().getPercent() + " %" : "", protection)
+        // The message comes last, because it may end with a command.
+        return Stream.of(protection, vm.hasMove() ? vm.getMove().getPercent() + " %" : "", vm.getMessage())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining(", "));
     }
@@ -189,8 +190,9 @@ public final class StatusView {
         }
         lines.addAll(problems());
         label = "lately";
-        for (String news : status.getNewsList()) {
-            lines.add(line(label, Colour.YELLOW.paint(news, colours)));
+        for (Fault news : FaultMessages.news(status).toList()) {
+            lines.add(line(label, Colour.YELLOW.paint(FaultTitles.of(new FaultGroup(news, List.of())), colours)));
+            FaultTitles.details(news).forEach(detail -> lines.add(line("", "  " + detail)));
             label = "";
         }
         status.getAdviceList().forEach(advice -> lines.add(line("advice", advice)));
@@ -204,12 +206,14 @@ public final class StatusView {
         for (FaultGroup group : groups) {
             String label = !lines.isEmpty() ? "" : groups.size() == 1 ? "problem" : "problems";
             Colour colour = group.isCritical() ? Colour.RED : Colour.YELLOW;
+            String title = FaultTitles.severity(group.isCritical()) + ": " + FaultTitles.of(group);
             if (group.isOfEquals()) {
                 String names = group.vms().isEmpty() ? "" : ": " + Summaries.names(group.vms());
-                lines.add(line(label, colour.paint(FaultTitles.of(group) + names, colours)));
+                lines.add(line(label, colour.paint(title + names, colours)));
                 lines.add(line("", "  for example: " + group.lead().text()));
             } else {
-                lines.add(line(label, colour.paint(group.lead().text(), colours)));
+                lines.add(line(label, colour.paint(title, colours)));
+                FaultTitles.details(group.lead()).forEach(detail -> lines.add(line("", "  " + detail)));
                 FaultTitles.effects(group).forEach(effect -> lines.add(line("", "  effect: " + effect)));
             }
             int at = status.getProblemsList().indexOf(group.lead().text());

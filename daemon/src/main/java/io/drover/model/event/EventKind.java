@@ -151,6 +151,12 @@ public enum EventKind implements Labelled {
     /** A rolling update has made a step. */
     MAINTENANCE(Topic.OPERATION),
 
+    /** A problem of the status has lasted for some seconds, or a failover has an outcome. */
+    PROBLEM(Topic.OPERATION),
+
+    /** Such a problem is over. */
+    PROBLEM_ENDED(Topic.OPERATION),
+
     /** A notification was sent, or could not be. */
     NOTIFICATION(Topic.OPERATION),
 

@@ -174,6 +174,11 @@ public record NodeRecord(
                 .build();
     }
 
+    /** Whether it is paused, and its drain has completed. */
+    public boolean isDrained() {
+        return mode == NodeMode.PAUSED && drainStatus == DrainStatus.COMPLETED;
+    }
+
     public NodeRecord withDrainStatus(DrainStatus drainStatus) {
         return NodeRecordBuilder.builder(this).drainStatus(drainStatus).build();
     }

@@ -88,6 +88,9 @@ public enum Cause implements Labelled {
     /** The guest's start has not completed. */
     SLOW_START,
 
+    /** A failover is still starting VMs. */
+    IN_PROGRESS,
+
     /** The list of problems is cut short here. */
     TOO_MANY
 }

@@ -3,6 +3,7 @@ package io.drover.model.problem;
 import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.event.Severity;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -38,6 +39,11 @@ public record Fault(
 
     /** Creates a fault from the label of its kind. An unknown label joins the subject, so that such faults stay apart. */
     public static Fault labelled(String kind, String subject, String text) {
+        String[] joined = subject.split("/", 2);
+        if (kind.equals(FaultKind.OTHER.label()) && joined.length == 2) {
+            // An older release has stored a kind that it did not know.
+            return labelled(joined[0], joined[1], text);
+        }
         return Labelled.find(FaultKind.class, kind)
                 .map(known -> of(known, subject, text))
                 .orElseGet(() -> of(FaultKind.OTHER, kind + "/" + subject, text));
@@ -53,6 +59,16 @@ public record Fault(
 
     public Fault withRemedy(FaultRemedy remedy) {
         return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+    }
+
+    /** Returns the severity that the status, the web UI, events and notifications all show. */
+    public Severity severity() {
+        return cause == Cause.HARDWARE_FAULT ? Severity.ERROR : kind.usualSeverity();
+    }
+
+    /** Whether VMs are down, are about to be, or would not be restarted. */
+    public boolean isCritical() {
+        return severity() == Severity.ERROR;
     }
 
     /** Identifies the fault for as long as it lasts. Has no control characters. */

@@ -84,7 +84,10 @@ public final class FaultCatalog {
     public static Fault cutOff(NodeId self) {
         String text = "the coordination service does not answer " + self
                 + ": the cluster has lost its quorum, or this node is isolated";
-        return Fault.of(FaultKind.NO_COORDINATOR, "", text).because(Cause.NO_ZOOKEEPER);
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text)
+                .because(Cause.HOST_OUT_OF_CONTACT)
+                .affecting(List.of(self), List.of())
+                .withRemedy(FaultRemedy.NONE);
     }
 
     /** Stands for the problems that a page of a status leaves out. */
@@ -262,11 +265,13 @@ public final class FaultCatalog {
     }
 
     public static Fault vmStalled(VmId vm, String message) {
-        return vmHung(vm, Cause.DISKS_STALLED, "stalled: " + orUnanswered(message));
+        return vmHung(vm, Cause.DISKS_STALLED, "stalled: it is waiting for its storage" + bracketed(message))
+                .withRemedy(FaultRemedy.CHECK_DISKS);
     }
 
     public static Fault vmStuckInStart(VmId vm, String message) {
-        return vmHung(vm, Cause.SLOW_START, "stalled: its start has not completed" + explained(message));
+        return vmHung(vm, Cause.SLOW_START, "stalled: its start has not completed" + explained(message))
+                .withRemedy(FaultRemedy.EXPLAIN_VM);
     }
 
     private static Fault vmHung(VmId vm, Cause cause, String how) {
@@ -313,9 +318,18 @@ public final class FaultCatalog {
     }
 
     public static Fault vmRestarted(VmId vm, VmFailure last, Duration within) {
-        String text = "VM " + vm + " runs again after a failure in the last " + DurationText.format(within) + ", on "
-                + last.node() + ": " + last.reason();
+        String text = "VM " + vm + " runs again after a failure in the last " + DurationText.format(within)
+                + "; it failed on " + last.node() + ": " + last.reason();
         return Fault.of(FaultKind.VM_RESTARTED, vm, text).affecting(List.of(last.node()), List.of());
+    }
+
+    /** The time is part of the subject, so that each failover is told once. */
+    public static Fault failover(NodeId host, boolean isStillDown, Instant at, FailoverOutcome outcome) {
+        String text = host + (isStillDown ? " is down: " : " was down: ") + outcome.text();
+        return Fault.of(FaultKind.FAILOVER, host + "@" + at.truncatedTo(ChronoUnit.SECONDS), text)
+                .because(outcome.starting().isEmpty() ? Cause.NONE : Cause.IN_PROGRESS)
+                .affecting(List.of(host), outcome.notRunning())
+                .withRemedy(isStillDown ? FaultRemedy.START_HOST : FaultRemedy.NONE);
     }
 
     public static Fault maintenanceStopped(Maintenance run, String why) {
@@ -398,6 +412,8 @@ public final class FaultCatalog {
                         + argument(subject) + " --on NODE";
             case MEND_RULE -> "free some capacity, or change the rule";
             case EXPLAIN_VM -> "see what it waits for: drover vm explain " + argument(subject);
+            case CHECK_DISKS ->
+                "check that its storage is reachable and has free space; turning it off loses its unsaved data";
             case SEE_CONSOLE -> "look at its console";
             case VALIDATE -> "see where each VM would go: drover validate";
             case NONE,

@@ -38,16 +38,22 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         others = List.copyOf(others);
     }
 
-    /** Groups problems by their kinds, subjects and causes. The critical groups come first. Pure. */
+    /** Groups problems by their kinds, subjects and causes. A failover leads the problems of its host. The
+     * critical groups come first. Pure. */
     public static List<FaultGroup> of(List<Fault> problems) {
         Map<String, Fault> ofHosts = new HashMap<>();
         Map<String, Fault> ofVms = new HashMap<>();
+        problems.stream().filter(news -> news.kind() == FaultKind.FAILOVER).forEach(failover -> {
+            failover.nodes().forEach(host -> ofHosts.put(host.value(), failover));
+            failover.vms().forEach(vm -> ofVms.put(vm.value(), failover));
+        });
         for (Fault problem : problems) {
             if (OF_A_HOST.contains(problem.kind())) {
                 ofHosts.putIfAbsent(problem.subject(), problem);
             }
             if (problem.kind() == FaultKind.NODE_DOWN || problem.kind() == FaultKind.STORAGE_LOST) {
-                problem.vms().forEach(vm -> ofVms.putIfAbsent(vm.value(), problem));
+                Fault root = ofHosts.getOrDefault(problem.subject(), problem);
+                problem.vms().forEach(vm -> ofVms.putIfAbsent(vm.value(), root));
             }
         }
         Map<String, Fault> firstAlike = new HashMap<>();
@@ -64,7 +70,8 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         }
         return byLead.entrySet().stream()
                 .map(group -> new FaultGroup(group.getKey(), group.getValue()))
-                .sorted(Comparator.comparing(group -> !group.isCritical()))
+                .sorted(Comparator.comparing((FaultGroup group) -> !group.isCritical())
+                        .thenComparing(group -> group.lead.kind() != FaultKind.FAILOVER))
                 .toList();
     }
 
@@ -76,7 +83,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         return switch (problem.kind()) {
             case QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
             case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
-            case DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE ->
+            case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE ->
                 Optional.ofNullable(ofHosts.get(problem.subject()));
             default -> Optional.empty();
         };
@@ -94,7 +101,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
     }
 
     public boolean isCritical() {
-        return all().anyMatch(problem -> problem.kind().isCritical()) || lead.cause() == Cause.HARDWARE_FAULT;
+        return all().anyMatch(Fault::isCritical);
     }
 
     /** Returns the VMs that have a problem in it, or that its cause affects. */

@@ -108,6 +108,9 @@ public enum FaultKind implements Labelled {
     /** The credentials of a person or a program expire within 30 days, or have expired in the last seven. */
     CREDENTIALS_EXPIRING(Severity.WARNING, FaultRemedy.RENEW_CREDENTIALS),
 
+    /** News: what has become of the VMs of a failed host. The subject is the host and the time. */
+    FAILOVER(Severity.ERROR, FaultRemedy.NONE),
+
     /** News: a VM runs again after a crash. */
     VM_RESTARTED(Severity.INFO, FaultRemedy.NONE),
 
@@ -131,7 +134,7 @@ public enum FaultKind implements Labelled {
         this.usualRemedy = usualRemedy;
     }
 
-    public Severity severity() {
+    Severity usualSeverity() {
         return severity;
     }
 
@@ -139,13 +142,8 @@ public enum FaultKind implements Labelled {
         return usualRemedy;
     }
 
-    /** Whether VMs are down, or would not be restarted. */
-    public boolean isCritical() {
-        return severity == Severity.ERROR;
-    }
-
     /** Whether a notification says when it is over. */
     public boolean hasEnd() {
-        return this != MAINTENANCE_ENDED;
+        return this != MAINTENANCE_ENDED && this != FAILOVER;
     }
 }

@@ -97,6 +97,9 @@ public enum FaultRemedy implements Labelled {
     /** Look at the VM's console. */
     SEE_CONSOLE,
 
+    /** Check that the VM's storage is reachable and has free space. */
+    CHECK_DISKS,
+
     /** Ask what the VM waits for. */
     EXPLAIN_VM,
 

@@ -1,5 +1,6 @@
 package io.drover.model.problem;
 
+import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import java.util.List;
 
@@ -15,7 +16,10 @@ public final class FaultTitles {
         String vms = count == 1 ? subject : count + " VMs";
         String are = vms + (count == 1 ? " is " : " are ");
         return switch (lead.kind()) {
-            case NO_COORDINATOR -> "The cluster has no coordinator";
+            case NO_COORDINATOR ->
+                lead.cause() == Cause.HOST_OUT_OF_CONTACT
+                        ? Summaries.names(lead.nodes()) + " is isolated, or the cluster has lost quorum"
+                        : "The cluster has no coordinator";
             case NO_QUORUM -> "The cluster has lost quorum";
             case QUORUM_AT_RISK -> "One more failure would stop the cluster";
             case QUORUM_FORCED -> "The quorum is forced";
@@ -48,7 +52,13 @@ public final class FaultTitles {
             case VM_KEPT -> are + "stopped for a drain";
             case VM_UNMONITORED -> are + "unmonitored";
             case VM_UNPROTECTED -> vms + " cannot be highly available";
-            case VM_HUNG -> are + "hung";
+            case VM_HUNG ->
+                are
+                        + switch (lead.cause()) {
+                            case DISKS_STALLED -> "Paused-Critical";
+                            case SLOW_START -> "slow to start";
+                            default -> "hung";
+                        };
             case VM_PAUSED -> are + "paused or saved";
             case VM_UNSAFE -> vms + " would not be able to fail over";
             case CONFLICTING_COPY -> subject + " has conflicting copies on " + Summaries.names(lead.nodes());
@@ -64,8 +74,28 @@ public final class FaultTitles {
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
-            case VM_RESTARTED, MAINTENANCE_ENDED, OTHER -> lead.line();
+            case VM_RESTARTED -> subject + " failed and was restarted";
+            case FAILOVER, MAINTENANCE_ENDED, OTHER -> clauses(lead).get(0);
         };
+    }
+
+    /** Returns the word for a severity in the status and in notifications. */
+    public static String severity(boolean isCritical) {
+        return isCritical ? "critical" : "warning";
+    }
+
+    /** Returns what a fault's sentence adds to its title, as lines. */
+    public static List<String> details(Fault fault) {
+        return switch (fault.kind()) {
+            case FAILOVER, MAINTENANCE_ENDED, OTHER ->
+                clauses(fault).stream().skip(1).toList();
+            default -> List.of(Printable.line(fault.text()));
+        };
+    }
+
+    /** Some faults have their figures only in their sentence, whose first clause is therefore their title. */
+    private static List<String> clauses(Fault fault) {
+        return List.of(Printable.line(fault.text()).split("; ", -1));
     }
 
     private static String ailment(Cause cause) {

@@ -70,7 +70,7 @@ public final class Obstacles {
                 ObstacleKind.OTHER_COPY,
                 "",
                 "has a replica or another copy of it",
-                "choose another host, or remove that copy; a test restore with a new ID is no obstacle");
+                "choose another host, or remove that copy; a test restore with a new GUID is no obstacle");
     }
 
     public static Obstacle staleRegistration() {
@@ -300,7 +300,11 @@ public final class Obstacles {
     }
 
     public static Obstacle notClustered(VmId vm) {
-        return of(ObstacleKind.NOT_CLUSTERED, "", "it is not in the cluster", MOVE_BY_HAND)
+        return of(
+                        ObstacleKind.NOT_CLUSTERED,
+                        "",
+                        "it is not in the cluster",
+                        "add it with 'drover vm add', " + MOVE_BY_HAND)
                 .holding(vm);
     }
 

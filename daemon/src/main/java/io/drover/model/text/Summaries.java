@@ -12,8 +12,13 @@ public final class Summaries {
 
     /** Lists the first names and counts the rest: {@code a, b, c and 61 more}. */
     public static String names(Collection<?> names) {
-        String first = names.stream().limit(NAMES_LISTED).map(Object::toString).collect(Collectors.joining(", "));
-        return names.size() <= NAMES_LISTED ? first : first + " and " + (names.size() - NAMES_LISTED) + " more";
+        return names(names, NAMES_LISTED);
+    }
+
+    /** Lists up to this many names, and counts the rest. */
+    public static String names(Collection<?> names, int limit) {
+        String first = names.stream().limit(limit).map(Object::toString).collect(Collectors.joining(", "));
+        return names.size() <= limit ? first : first + " and " + (names.size() - limit) + " more";
     }
 
     /** Lists all names: {@code a, b, c}. For lists that are short by nature. */

@@ -46,6 +46,11 @@ public final class FaultMessages {
         return read(status.getNewsList(), status.getNewsDetailsList());
     }
 
+    /** Returns the problems, and then the news. */
+    public static List<Fault> all(GetStatusResponseOrBuilder status) {
+        return Stream.concat(problems(status), news(status)).toList();
+    }
+
     /** Adds the values and the advice to the status of an older coordinator, so that no client needs its sentences. */
     public static GetStatusResponse completed(GetStatusResponse status) {
         if (status.getProblemDetailsCount() == status.getProblemsCount()
@@ -65,7 +70,7 @@ public final class FaultMessages {
     }
 
     private static StatusProblem toProto(Fault fault) {
-        Severity severity = switch (fault.kind().severity()) {
+        Severity severity = switch (fault.severity()) {
             case INFO -> Severity.SEVERITY_INFO;
             case WARNING -> Severity.SEVERITY_WARNING;
             case ERROR -> Severity.SEVERITY_ERROR;

@@ -46,6 +46,7 @@ const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
   check_host: "Check the host's power, network and agent.",
+  check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",
 };
 
 function nextStep({ remedy, toDo, vmCount }, hasButton) {

@@ -14,6 +14,7 @@ import io.drover.config.NotificationConfig.Route;
 import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.model.NodeId;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.LegacyMessages;
 import io.drover.tls.AccessRole;
 import io.drover.tls.AuthorityNames;
@@ -58,8 +59,8 @@ class CouriersTest {
             List.of(
                     LegacyMessages.fault("the cluster is disarmed"),
                     LegacyMessages.fault("VM Büro is failed: x\r\nBcc: a@b")),
-            List.of(LegacyMessages.fault("node hv2 is down")));
-    private static final String TITLE = "[prod] CRITICAL: VM Büro is failed: x  Bcc: a@b (and 2 more)";
+            List.of(LegacyMessages.fault("node hv2 is down").because(Cause.HOST_DOWN)));
+    private static final String TITLE = "[prod] CRITICAL: Büro is down (and 2 more)";
 
     @TempDir
     private static Path folder;
@@ -125,12 +126,9 @@ class CouriersTest {
     @CsvSource({"STARTTLS, login", "TLS, login", "NONE, anonymous"})
     void mailArrives(Encryption encryption, String login) throws IOException {
         assertThat(mail(encryption, encryption, "a@example.org", "b@example.org"))
-                .startsWith(
-                        "a@example.org b@example.org " + login,
-                        TITLE,
-                        "CRITICAL: VM Büro is failed: x  Bcc: a@b",
-                        "WARNING: the cluster is disarmed",
-                        "OVER: node hv2 is down");
+                .startsWith("a@example.org b@example.org " + login, TITLE, "CRITICAL: Büro is down")
+                .containsSubsequence("WARNING: Automatic failover is suspended", "OVER: hv2 is down")
+                .noneMatch(line -> line.startsWith("Bcc"));
     }
 
     @Test
@@ -188,8 +186,8 @@ class CouriersTest {
         assertThat(json.get("title").asText()).isEqualTo(TITLE);
         assertThat(json.path("type").asText()).isEqualTo("message");
         assertThat(json.at("/attachments/0/content/type").asText()).isEqualTo("AdaptiveCard");
-        assertThat(json.at("/attachments/0/content/body/3/inlines/0/text").asText())
-                .isEqualTo("OVER: node hv2 is down");
+        assertThat(json.at("/attachments/0/content/body/7/inlines/0/text").asText())
+                .isEqualTo("OVER: hv2 is down");
         assertThat(json.at("/begun/0/subject").asText()).isEqualTo("Büro");
         assertThat(json.get("over"))
                 .hasToString("[{\"kind\":\"node_down\",\"subject\":\"hv2\",\"severity\":\"critical\","

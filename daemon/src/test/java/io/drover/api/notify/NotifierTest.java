@@ -6,8 +6,12 @@ import io.drover.config.NotificationConfig.Target;
 import io.drover.config.NotificationConfig.Webhook;
 import io.drover.coordination.NoticeBoard;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.event.Reason;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.LegacyMessages;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -43,7 +47,9 @@ class NotifierTest {
     private final List<String> received = new ArrayList<>();
     private final List<Long> attempts = new ArrayList<>();
     private final List<String> events = new ArrayList<>();
-    private List<String> problems = List.of();
+    private final List<Notification> messages = new ArrayList<>();
+    private List<Fault> problems = List.of();
+    private UnaryOperator<String> olderAgent = UnaryOperator.identity();
     private String board = "";
     private Instant now = Instant.EPOCH;
     private boolean isTargetUp = true;
@@ -187,7 +193,10 @@ class NotifierTest {
                 IntStream.range(0, 90)
                         .mapToObj(i -> "VM vm" + i + " is failed: no")
                         .toArray(String[]::new));
-        last(30, Stream.concat(problems.stream(), Stream.of(DOWN)).toArray(String[]::new));
+        last(
+                30,
+                Stream.concat(problems.stream().map(Fault::text), Stream.of(DOWN))
+                        .toArray(String[]::new));
 
         assertThat(received).hasSize(2).endsWith("hv1 +node_down/hv9");
         assertThat(board).hasLineCount(FaultTracker.OF_A_KIND_MAX + 1);
@@ -202,8 +211,97 @@ class NotifierTest {
         assertThat(received).containsExactly("hv1 +node_down/hv9");
     }
 
+    @Test
+    void aWarningThatTurnsCriticalIsToldAgainUnderItsTitle() {
+        last(30, List.of(unhealthy(Cause.FAILING_PROBE)));
+        last(600, List.of(unhealthy(Cause.HARDWARE_FAULT)));
+        kill("hv1");
+        last(30);
+
+        assertThat(messages)
+                .map(Notification::title)
+                .containsExactly(
+                        "[prod] WARNING: hv9 fails a health check",
+                        "[prod] CRITICAL: hv9 has a hardware fault",
+                        "[prod] OVER: hv9 has a hardware fault");
+    }
+
+    @Test
+    void criticalTargetHearsOfAHardwareFault() {
+        isCriticalOnly = true;
+        startAll();
+        last(30, List.of(unhealthy(Cause.HARDWARE_FAULT)));
+
+        assertThat(received).containsExactly("hv1 +node_unhealthy/hv9");
+    }
+
+    @Test
+    void anElectionIsNotTold() {
+        withoutBoard.addAll(agents.keySet());
+        pass(15);
+        withoutBoard.clear();
+        last(15, List.of(FaultCatalog.noCoordinator()));
+        last(60);
+
+        assertThat(received).isEmpty();
+    }
+
+    @Test
+    void aSlowFailoverIsToldAfterTwoMinutesAndAgainWhenItHasFinished() {
+        last(119, List.of(failover(false)));
+        assertThat(received).isEmpty();
+        pass(200);
+        last(300, List.of(failover(true)));
+        last(300);
+
+        assertThat(messages)
+                .map(Notification::title)
+                .containsExactly(
+                        "[prod] CRITICAL: hv9 is down: 0 VMs restarted, 1 not started yet",
+                        "[prod] CRITICAL: hv9 is down: 1 VM restarted");
+        assertThat(board).isEmpty();
+    }
+
+    @Test
+    void aFailedHostIsToldWithoutDelayIfNoFailoverCanFollow() {
+        last(
+                11,
+                List.of(
+                        LegacyMessages.fault(DISARMED),
+                        LegacyMessages.fault(DOWN).affecting(List.of(), List.of(new VmId("db")))));
+
+        assertThat(received).containsExactly("hv1 +node_down/hv9 +disarmed/");
+    }
+
+    @Test
+    void anOlderAgentThatRewritesTheBoardCausesNoFlood() {
+        olderAgent = text ->
+                text.replaceAll("(?m)^(.*\t.*\t.*)\t.*\t.*$", "$1").replace("\tfailover\t", "\tother\tfailover/");
+        last(100, List.of(unhealthy(Cause.HARDWARE_FAULT), failover(true)));
+
+        assertThat(received).hasSize(1);
+    }
+
+    private static Fault unhealthy(Cause cause) {
+        return LegacyMessages.fault("node hv9 is up: a check fails").because(cause);
+    }
+
+    private static Fault failover(boolean isDone) {
+        List<VmId> vms = List.of(new VmId("db"));
+        Map<NodeId, List<VmId>> restarted = isDone ? Map.of(new NodeId("hv2"), vms) : Map.of();
+        return FaultCatalog.failover(
+                new NodeId("hv9"),
+                true,
+                Instant.EPOCH,
+                new FailoverOutcome(new TreeMap<>(restarted), isDone ? List.of() : vms, List.of(), List.of()));
+    }
+
     private void last(int seconds, String... present) {
-        problems = List.of(present);
+        last(seconds, Stream.of(present).map(LegacyMessages::fault).toList());
+    }
+
+    private void last(int seconds, List<Fault> present) {
+        problems = present;
         pass(seconds);
     }
 
@@ -235,6 +333,7 @@ class NotifierTest {
         if (!isTargetUp || sender.equals(firewalled)) {
             throw new IOException("busy");
         }
+        messages.add(notification);
         received.add(notification.sender()
                 + Stream.concat(
                                 notification.begun().stream().map(fault -> " +" + fault.key()),
@@ -260,7 +359,7 @@ class NotifierTest {
 
         @Override
         public String update(UnaryOperator<String> change) {
-            board = change.apply(board);
+            board = change.apply(olderAgent.apply(board));
             return board;
         }
 
@@ -286,7 +385,7 @@ class NotifierTest {
 
         @Override
         public Optional<List<Fault>> problems() {
-            return Optional.of(problems.stream().map(LegacyMessages::fault).toList());
+            return Optional.of(problems);
         }
 
         @Override

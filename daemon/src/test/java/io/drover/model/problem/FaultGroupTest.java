@@ -46,4 +46,12 @@ class FaultGroupTest {
 
         assertThat(groups).map(FaultTitles::of).containsExactly("hv2 is down", "other is down");
     }
+
+    @Test
+    void aPausedCriticalVmIsNotCalledHung() {
+        Fault stalled = FaultCatalog.vmStalled(new VmId("db"), "");
+
+        assertThat(FaultGroup.of(List.of(stalled))).map(FaultTitles::of).containsExactly("db is Paused-Critical");
+        assertThat(FaultCatalog.toDo(stalled)).contains("storage").doesNotContain("console");
+    }
 }

@@ -127,7 +127,7 @@ public final class Fencing {
     /** Returns the event that reports a node as fenced. */
     public static Reason told(NodeRecord node) {
         return Reason.of(
-                Severity.WARNING,
+                node.isDrained() ? Severity.WARNING : Severity.ERROR,
                 EventKind.NODE_FENCED,
                 node.id(),
                 "is fenced: " + (node.proof().isOff() ? "it runs no highly available VMs: " : "")

@@ -64,6 +64,7 @@ public record Diagnosis(
         view.nodes()
                 .values()
                 .forEach(node -> NodeProblems.ofWindowsCluster(node, view).ifPresent(problems::add));
+        news.addAll(FailoverNews.after(view.now().minus(RECENT), view, conditions));
         view.settings()
                 .maintenanceRun()
                 .flatMap(run -> recentEnd(run, view.now()))
@@ -76,11 +77,11 @@ public record Diagnosis(
         return Objects.requireNonNull(conditions.get(vm));
     }
 
-    /** The loss of its node is no crash of a VM: it is told as the node's problem. */
+    /** The loss of its node is no crash of a VM: it is told as a failover, which outdates earlier crashes. */
     private static Optional<Fault> recentCrash(VmRecord vm, Instant now) {
         return vm.failures().stream()
-                .filter(failure -> !failure.isFailover() && failure.at().isAfter(now.minus(RECENT)))
                 .reduce((earlier, later) -> later)
+                .filter(failure -> !failure.isFailover() && failure.at().isAfter(now.minus(RECENT)))
                 .map(last -> FaultCatalog.vmRestarted(vm.id(), last, RECENT));
     }
 

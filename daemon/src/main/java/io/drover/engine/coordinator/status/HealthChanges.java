@@ -10,6 +10,7 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.text.Words;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Vitals;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,10 +55,14 @@ public final class HealthChanges {
                 .filter(guest -> guest.vitals().isAiling() || guest.state() == GuestState.RUNNING)
                 .map(guest -> guest.vitals().isAiling()
                         ? Reason.of(
-                                Severity.WARNING,
+                                Severity.ERROR,
                                 EventKind.VM_HUNG,
                                 vm,
-                                "is " + Words.of(guest.vitals()) + " on " + owner + ": " + guest.message())
+                                "is "
+                                        + (guest.vitals() == Vitals.STALLED
+                                                ? "Paused-Critical"
+                                                : Words.of(guest.vitals()))
+                                        + " on " + owner + ": " + guest.message())
                         : Reason.of(Severity.INFO, EventKind.VM_WORKS_AGAIN, vm, "works again on " + owner))
                 .map(reason -> reason.on(owner));
     }

@@ -9,7 +9,6 @@ import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.HealthLevel;
-import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -56,7 +55,7 @@ final class NodeProblems {
 
     /** A node that was drained and runs no VM may go away without anybody being woken. */
     private static Optional<Fault> plannedAbsence(NodeRecord node, NodeState state, ClusterView view) {
-        boolean isDrained = node.mode() == NodeMode.PAUSED && node.drainStatus() == DrainStatus.COMPLETED;
+        boolean isDrained = node.isDrained();
         boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
                 && (isDrained || view.clusterStop().isPresent())
                 && view.vms().on(node.id()).stream().allMatch(VmRecord::isParked);

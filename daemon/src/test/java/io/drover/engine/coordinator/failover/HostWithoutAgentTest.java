@@ -47,7 +47,7 @@ class HostWithoutAgentTest extends FailoverFixture {
         assertThat(Diagnosis.of(view, Validation.of(view), vm -> Optional.empty())
                         .problems())
                 .anySatisfy(problem -> {
-                    assertThat(problem.kind().isCritical()).isTrue();
+                    assertThat(problem.isCritical()).isTrue();
                     assertThat(problem.cause()).isEqualTo(Cause.HOST_MAY_BE_RUNNING);
                     assertThat(FaultCatalog.toDo(problem)).contains("drover node confirm-dead hv3");
                 });

@@ -105,7 +105,7 @@ class FaultKindsTest extends AffinityRulesFixture {
         Instant at = cluster.view().now();
         cluster.put(vm.withFailure(VmFailure.failover(at, new NodeId("hv1"), 0)))
                 .ticks(2);
-        assertThat(news()).isEmpty();
+        assertThat(news()).singleElement().asString().startsWith("failover/hv1@");
 
         cluster.put(vm.withFailure(new VmFailure(at, new NodeId("hv3"), "was found not running")))
                 .ticks(2);
@@ -343,5 +343,27 @@ class FaultKindsTest extends AffinityRulesFixture {
         assertThat(FailureHistory.suspiciousHostFailures(cluster.vm("vm1"), cluster.view()))
                 .hasSize(isNamed ? 3 : 0);
         assertThat(faults()).isEmpty();
+    }
+
+    @Test
+    void eachFailoverOfAHostIsNewsOfItsOwnAndOutdatesACrash() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.put(cluster.vm("vm1").withFailure(new VmFailure(cluster.now(), new NodeId("hv3"), "crashed")));
+        cluster.ticks(2).host("hv3").powerOff();
+        cluster.ticks(40);
+        List<String> first = news();
+        assertThat(first).singleElement().asString().startsWith("failover/hv3@");
+
+        cluster.host("hv3").powerOn();
+        cluster.ticks(15).running("vm2", "hv3", 4).ticks(2).host("hv3").powerOff();
+        cluster.ticks(40);
+
+        assertThat(news()).doesNotContainAnyElementsOf(first);
+        assertThat(diagnosis().news())
+                .map(Fault::text)
+                .singleElement()
+                .asString()
+                .startsWith("hv3 is down: 1 VM restarted; ")
+                .endsWith(": vm2");
     }
 }

@@ -1,0 +1,89 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.model.NodeId;
+import io.drover.model.TimeOrder;
+import io.drover.model.VmId;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.FailoverOutcome;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/** Sums up the last failover of each host. It goes by the records, so a new coordinator says the same. Pure. */
+final class FailoverNews {
+    /** What a VM waits for in the normal course of a failover. */
+    private static final Set<Cause> PASSING = EnumSet.of(
+            Cause.NONE, Cause.HOST_DOWN, Cause.NO_SLOT, Cause.DEPENDENCY, Cause.WHEREABOUTS_UNKNOWN, Cause.HELD_UP);
+
+    private record Loss(VmRecord vm, Instant at) {}
+
+    private FailoverNews() {}
+
+    /** Returns one piece of news for each host that has lost VMs after a time. */
+    static List<Fault> after(Instant time, ClusterView view, Map<VmId, VmStates.Condition> conditions) {
+        Map<NodeId, List<Loss>> byHost = new TreeMap<>();
+        for (VmRecord vm : view.vms().values()) {
+            for (VmFailure failure : vm.failures()) {
+                if (failure.isFailover() && failure.at().isAfter(time)) {
+                    byHost.computeIfAbsent(failure.node(), unused -> new ArrayList<>())
+                            .add(new Loss(vm, failure.at()));
+                }
+            }
+        }
+        List<Fault> news = new ArrayList<>();
+        byHost.forEach((id, losses) ->
+                view.node(id).ifPresent(host -> news.add(of(host.record(), losses, view, conditions))));
+        return news;
+    }
+
+    private static Fault of(
+            NodeRecord host, List<Loss> losses, ClusterView view, Map<VmId, VmStates.Condition> conditions) {
+        Instant last = losses.stream().map(Loss::at).reduce(Instant.MIN, TimeOrder::later);
+        Instant fencedAt =
+                host.departures().stream().filter(at -> !at.isAfter(last)).reduce(Instant.MIN, TimeOrder::later);
+        Set<VmRecord> vms = new TreeSet<>(Comparator.comparing(VmRecord::id));
+        losses.stream().filter(loss -> !loss.at.isBefore(fencedAt)).forEach(loss -> vms.add(loss.vm));
+        boolean isDown = NodeStates.isGone(host);
+        if (isDown) {
+            vms.addAll(view.vms().placedOn(host.id()));
+        }
+        vms.removeIf(vm -> vm.desired() == DesiredState.OFF);
+        return FaultCatalog.failover(host.id(), isDown, last, outcome(vms, conditions));
+    }
+
+    private static FailoverOutcome outcome(Set<VmRecord> vms, Map<VmId, VmStates.Condition> conditions) {
+        SortedMap<NodeId, List<VmId>> restarted = new TreeMap<>();
+        List<VmId> starting = new ArrayList<>();
+        List<VmId> down = new ArrayList<>();
+        List<VmId> unknown = new ArrayList<>();
+        for (VmRecord vm : vms) {
+            VmStates.Condition condition = Objects.requireNonNull(conditions.get(vm.id()));
+            List<VmId> list = switch (condition.state()) {
+                case RUNNING, MIGRATING, STOPPING ->
+                    restarted.computeIfAbsent(vm.phase().node().orElseThrow(), unused -> new ArrayList<>());
+                case STARTING -> starting;
+                case OFF -> PASSING.contains(condition.cause()) && !vm.isKeptSaved() ? starting : down;
+                case PAUSED, SAVED, FAILED -> down;
+                case UNMONITORED -> unknown;
+            };
+            list.add(vm.id());
+        }
+        return new FailoverOutcome(restarted, starting, down, unknown);
+    }
+}
