@@ -1,6 +1,7 @@
 package io.drover.sim.lab;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.drover.proto.v1.VmState;
 import java.io.IOException;
@@ -45,7 +46,11 @@ class IncidentLabTest {
                 .containsPattern("proof .* " + host + ": is fenced")
                 .containsPattern("vm1 .* " + host + " .* " + target);
 
-        Path zip = folder.resolve("bundle.zip");
+        String title = host + " is down: 1 VM restarted";
+assertThat(lab.drover("status").out()).contains("critical: " + host + " is down", title, "restarted on " + target + ": vm1");
+await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(lab.drover("events").out()).containsPattern("Error .* " + title));
+
+Path zip = folder.resolve("bundle.zip");
         Command.Result bundled = lab.drover(
                 "support-bundle",
                 zip.toString(),
