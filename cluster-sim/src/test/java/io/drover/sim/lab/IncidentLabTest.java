@@ -47,10 +47,12 @@ class IncidentLabTest {
                 .containsPattern("vm1 .* " + host + " .* " + target);
 
         String title = host + " is down: 1 VM restarted";
-assertThat(lab.drover("status").out()).contains("critical: " + host + " is down", title, "restarted on " + target + ": vm1");
-await().atMost(Lab.LIMIT).untilAsserted(() -> assertThat(lab.drover("events").out()).containsPattern("Error .* " + title));
+        assertThat(lab.drover("status").out())
+                .contains("critical: " + host + " is down", title, "restarted on " + target + ": vm1");
+        await().atMost(Lab.LIMIT)
+                .untilAsserted(() -> assertThat(lab.drover("events").out()).containsPattern("Error .* " + title));
 
-Path zip = folder.resolve("bundle.zip");
+        Path zip = folder.resolve("bundle.zip");
         Command.Result bundled = lab.drover(
                 "support-bundle",
                 zip.toString(),
