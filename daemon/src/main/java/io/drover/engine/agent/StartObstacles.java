@@ -46,8 +46,11 @@ final class StartObstacles {
                     Severity.WARNING, EventKind.VM, vm.id, "waits for its " + what + " on " + core.self + ": " + text);
         }
         vm.gate.close();
-        vm.ownership().trouble = "waiting for " + awaited.get() + " (" + text + ")";
-        vm.memory = vm.memory.withNotBefore(core.in(vm.startWait.failed(awaited.get())));
+        String detailed = awaited.get() + " (" + text + ")";
+        vm.ownership().trouble = "waiting for " + detailed;
+        // A copy has no time limit, so only its progress shows that the wait will end.
+        vm.memory = vm.memory.withNotBefore(
+                core.in(vm.startWait.failed(kind == FailureKind.COPYING ? detailed : awaited.get())));
         if (kind == FailureKind.HOST_SILENT) {
             vm.memory = vm.memory.withLateStart(core.in(Timeouts.LATE_EFFECT));
         }

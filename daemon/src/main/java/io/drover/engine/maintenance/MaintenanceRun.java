@@ -26,9 +26,9 @@ public record MaintenanceRun(
      * The current wait.
      *
      * @param sinceNanos on the clock of the {@link MaintenanceFacts}
-     * @param isReported whether the operator has been told
+     * @param reported the reason that the operator was told last, without its figures; empty if none
      */
-    public record Waiting(Holdup.Kind kind, long sinceNanos, boolean isReported) {}
+    public record Waiting(Holdup.Kind kind, long sinceNanos, String reported) {}
 
     /** Takes up a new or an interrupted run, whose stored record names the leader as its runner. */
     public static MaintenanceRun of(MaintenanceTerms terms, Maintenance record) {

@@ -28,6 +28,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 
 /**
  * Decides the next step of a rolling update. Level-triggered: each decision starts from the stored stage and the
@@ -40,6 +41,7 @@ public final class NextStep {
     private static final int MESSAGE_MAX = 190;
     private static final int FAILED_CALLS_MAX = 5;
     private static final int DRAINS_MAX = 10;
+    private static final Pattern FIGURE = Pattern.compile(" [0-9][0-9.]*");
 
     /** How long a holdup that {@linkplain Kind#mayBeBrief may be brief} is waited out with the host drained. */
     private static final Duration GRACE = Duration.ofSeconds(10);
@@ -320,9 +322,13 @@ public final class NextStep {
         }
         Waiting waiting = run.waiting().orElseThrow();
         boolean isExpected = run.record().stage() != Stage.WAITING && waited.compareTo(GRACE) < 0;
-        if (!waiting.isReported() && !isExpected && !run.record().pending().isEmpty()) {
+        // Each note is stored, and a figure such as an age changes at every step.
+        String reason = FIGURE.matcher(holdup.why()).replaceAll("");
+        if (!reason.equals(waiting.reported())
+                && !isExpected
+                && !run.record().pending().isEmpty()) {
             notes.add(node() + ": waiting, because " + holdup.why());
-            run = run.withWaiting(Optional.of(new Waiting(waiting.kind(), waiting.sinceNanos(), true)));
+            run = run.withWaiting(Optional.of(new Waiting(waiting.kind(), waiting.sinceNanos(), reason)));
         }
         return new Wait();
     }
@@ -331,7 +337,7 @@ public final class NextStep {
     private Duration waited(Holdup holdup) {
         Waiting waiting = run.waiting()
                 .filter(known -> known.kind() == holdup.kind())
-                .orElseGet(() -> new Waiting(holdup.kind(), facts.nowNanos(), false));
+                .orElseGet(() -> new Waiting(holdup.kind(), facts.nowNanos(), ""));
         run = run.withWaiting(Optional.of(waiting));
         return Duration.ofNanos(facts.nowNanos() - waiting.sinceNanos());
     }

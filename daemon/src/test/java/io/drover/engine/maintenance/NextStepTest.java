@@ -45,6 +45,7 @@ class NextStepTest {
     private final List<ClusterSnapshot.Node> others =
             new ArrayList<>(List.of(other(HV2, NodeState.UP), other(HV3, NodeState.UP)));
     private final List<ClusterSnapshot.Vm> vms = new ArrayList<>();
+    private final List<String> notes = new ArrayList<>();
     private final List<String> blocking = new ArrayList<>();
     private Maintenance stored = Maintenance.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
     private Optional<DrainStatus> drain = Optional.empty();
@@ -107,6 +108,7 @@ class NextStepTest {
     private MaintenanceStep decide(StepResult result) {
         NextStep.Decided next = NextStep.next(run, new MaintenanceFacts(now, result, snapshot()));
         run = next.run();
+        notes.addAll(next.notes());
         return next.step();
     }
 
@@ -302,5 +304,21 @@ class NextStepTest {
             assertThat(decide(new StepResult.Refused("no")))
                     .isEqualTo(attempt < 5 ? new Wait() : new End(Ending.CALL_FAILED, "no"));
         }
+    }
+
+    @Test
+    void eachNewReasonForAWaitIsToldOnceAndKeepsTheLimit() {
+        stored = stored.withIncarnation(incarnation);
+        drain = Optional.of(DrainStatus.COMPLETED);
+        hasRebooted = Optional.of(false);
+        assertThat(takeUp(Stage.RETURNING, Reboots.ON_REQUEST)).isEqualTo(new Wait());
+        now = LIMIT.toNanos() / 2;
+        assertThat(List.of(poll(), poll())).containsOnly(new Wait());
+        incarnation++;
+        assertThat(List.of(poll(), poll())).containsOnly(new Wait());
+
+        assertThat(notes).hasSize(2).last().asString().endsWith("the host has not rebooted");
+        now = LIMIT.toNanos();
+        assertThat(poll()).isEqualTo(FAILED);
     }
 }
