@@ -217,7 +217,7 @@ public final class StatusResponses {
         view.vms().on(node.id()).stream()
                 .filter(vm -> vm.phase().node().equals(Optional.of(node.id())))
                 .forEach(vm -> status.addVms(vm.id().value()));
-        OtherVms.outside(view, node.id()).forEach(vm -> status.addOtherVms(vm.value()));
+        OtherVms.lastKnown(view, node).forEach(vm -> status.addOtherVms(vm.value()));
         long moving = view.vms().on(node.id()).stream()
                 .filter(vm -> vm.phase() instanceof Phase.Migrating)
                 .count();

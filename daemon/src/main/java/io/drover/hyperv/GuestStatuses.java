@@ -1,6 +1,7 @@
 package io.drover.hyperv;
 
 import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.guests.AutomaticRestarts;
 import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Endings;
 import io.drover.hyperv.guests.Endings.Ending;
@@ -26,6 +27,7 @@ final class GuestStatuses {
     private final VmGuids names;
     private final Definitions definitions;
     private final Endings endings;
+    private final AutomaticRestarts restarts;
     private final HypervMigration migration;
     private final HypervManagement management;
     private final FailoverParts parts;
@@ -44,6 +46,7 @@ final class GuestStatuses {
         this.names = names;
         this.definitions = definitions;
         this.endings = endings;
+        this.restarts = new AutomaticRestarts(endings);
         this.migration = migration;
         this.management = management;
         this.parts = parts;
@@ -128,6 +131,7 @@ final class GuestStatuses {
                 migration.isUnderWay(vm) ? "" : system.busyWith(),
                 system.replicationRole(),
                 management.vitals(system),
-                ending == Ending.UNDECIDED);
+                ending == Ending.UNDECIDED,
+                readsDefinitions ? restarts.lastCrash(system, ending) : 0);
     }
 }

@@ -134,6 +134,20 @@ final class DiskPolls {
         return disk(path).hasFailed() || hasWaited(disk(path), SLOW);
     }
 
+    /** Returns whether a disk's present look is slow, or its last one has timed out. */
+    boolean mayHang(String path) {
+        return disks.containsKey(path) && mayHang(disk(path));
+    }
+
+    private boolean mayHang(Disk disk) {
+        return hasWaited(disk, SLOW)
+                || disk.last.filter(last -> last.access() == DiskAccess.HUNG).isPresent();
+    }
+
+    boolean mayAnyHang() {
+        return disks.values().stream().anyMatch(this::mayHang);
+    }
+
     /** Returns what holds for a disk, which one failure or one slow answer does not change. Empty at first. */
     Optional<DiskAccess> settled(String path) {
         return hasWaited(disk(path), PATIENCE) ? Optional.of(DiskAccess.HUNG) : disk(path).settled;

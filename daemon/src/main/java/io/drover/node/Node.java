@@ -45,6 +45,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -533,6 +534,11 @@ public final class Node {
         @Override
         public boolean isOnShare(VmSpec vm) {
             return reporting.isOnShare(vm);
+        }
+
+        @Override
+        public BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects() {
+            return reporting.diskEffects();
         }
     }
 }

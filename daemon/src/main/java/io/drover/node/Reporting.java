@@ -39,6 +39,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 
 /** Reports this node's state to the coordinator and passes on the orders in the reply. Runs on the node's loop. */
@@ -152,6 +153,11 @@ final class Reporting {
     /** See {@link GuestKeeper.Neighbourhood#isOnShare}. */
     boolean isOnShare(VmSpec vm) {
         return !shares.addTo(HostAbilities.UNKNOWN).sharesOf(vm).isEmpty();
+    }
+
+    /** See {@link ShareChecks#diskEffects}. */
+    BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects() {
+        return shares.diskEffects();
     }
 
     /** Sets the listener for the coordinator's replies. */

@@ -3,6 +3,11 @@ package io.drover.node;
 import io.drover.model.report.DiskAccess;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.ShareReach;
+import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.GuestWork;
+import io.drover.model.vm.Shares;
+import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
 import java.time.Instant;
@@ -12,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /**
  * Finds out how this host reaches the shares that VMs use, before a VM depends on it, and the single disks that the
@@ -86,6 +92,35 @@ final class ShareChecks {
         });
         disks.forEach(disk -> found.put(disk, looks.proved(disk)));
         return host.withShares(shares).withDisks(found);
+    }
+
+    /** Returns how to correct the status of this host's guests for their disks. It is valid only at this moment. */
+    BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects() {
+        return looks.mayAnyHang() ? this::withDisks : (vm, guest) -> guest;
+    }
+
+    /** Proving that a disk hangs takes long, and that time must not count as uptime. */
+    private GuestStatus withDisks(VmSpec vm, GuestStatus guest) {
+        if (GuestWork.waitsForDisks(vm, guest.state(), guest.vitals(), disk -> looks.proved(disk) == DiskAccess.HUNG)) {
+            return guest.withVitals(Vitals.STALLED);
+        }
+        return GuestWork.waitsForDisks(vm, guest.state(), guest.vitals(), this::mayHang)
+                ? guest.withVitals(Vitals.DOUBTFUL)
+                : guest;
+    }
+
+    /** A disk without an answer of its own is judged by its share's samples. */
+    private boolean mayHang(String disk) {
+        List<String> few =
+                Shares.among(samples.keySet(), disk).map(samples::get).orElse(List.of());
+        return looks.mayHang(disk)
+                || (!answers(disk)
+                        && few.stream().anyMatch(looks::mayHang)
+                        && few.stream().noneMatch(this::answers));
+    }
+
+    private boolean answers(String disk) {
+        return looks.settled(disk).isPresent() && !looks.mayHang(disk);
     }
 
     /** Judges a share by its samples. Empty while that takes more answers. */

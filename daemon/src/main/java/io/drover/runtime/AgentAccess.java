@@ -7,37 +7,25 @@ import io.drover.api.OperationResponses;
 import io.drover.api.SharedAnswer;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
+import io.drover.api.StoredStatus;
 import io.drover.api.Turns;
 import io.drover.api.access.TlsProbe;
-import io.drover.coordination.RecordKey;
-import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
-import io.drover.coordination.StepPages;
-import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Discovery;
 import io.drover.engine.coordinator.requests.References;
 import io.drover.engine.coordinator.requests.Request;
-import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
-import io.drover.model.VmId;
-import io.drover.model.node.LiveNode;
-import io.drover.model.node.NodeRecord;
-import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
-import io.drover.model.operation.StepPage;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.FoundVm;
-import io.drover.model.settings.ClusterSettings;
-import io.drover.model.vm.VmRecord;
 import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
@@ -60,16 +48,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /** Serves the API from the coordinator's seat, or from the records if there is no coordinator. */
 final class AgentAccess implements ClusterAccess {
@@ -93,14 +80,13 @@ final class AgentAccess implements ClusterAccess {
     private final CoordinatorSeat seat;
     private final Neighbours neighbours;
     private final StateWatch states;
-    private final RecordStore store;
+    private final StoredStatus stored;
     private final Function<String, Channel> channels;
     private final Supplier<Optional<Fault>> ensembleOutage;
     private final Supplier<List<Fault>> expiringCredentials;
     private final Supplier<Optional<String>> hypervisorFailure;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
-    private final SharedAnswer<ClusterView> records = new SharedAnswer<>(this::readRecords);
     private final Turns staleStatuses = new Turns();
     private volatile boolean coordinates;
     private volatile Optional<Published> published = Optional.empty();
@@ -122,7 +108,7 @@ final class AgentAccess implements ClusterAccess {
         this.seat = node.seat();
         this.neighbours = node.neighbours();
         this.states = states;
-        this.store = store;
+        this.stored = new StoredStatus(store, loop::instant, Duration.ofSeconds(READ_SECONDS));
         this.channels = channels;
         this.ensembleOutage = ensembleOutage;
         this.expiringCredentials = expiringCredentials;
@@ -236,72 +222,19 @@ final class AgentAccess implements ClusterAccess {
 
     @Override
     public CompletionStage<GetStatusResponse> lastKnown() {
-        return orLastRound(records.get(), ELECTION)
+        // This limit includes the wait for an earlier read.
+        return orLastRound(stored.view(), ELECTION)
                 .orTimeout(READ_SECONDS, TimeUnit.SECONDS)
                 .handle((view, failure) -> staleStatuses.compute(() -> failure == null ? stale(view) : unread(failure)))
                 .thenCompose(Function.identity());
-    }
-
-    private CompletionStage<ClusterView> readRecords() {
-        CompletionStage<List<Versioned<NodeRecord>>> nodes = store.list(RecordKind.NODES);
-        CompletionStage<List<Versioned<VmRecord>>> vms = store.list(RecordKind.VMS);
-        CompletionStage<SortedMap<OperationId, Operation>> operations =
-                store.list(RecordKind.OPERATIONS).thenCombine(store.list(RecordKind.STEPS), AgentAccess::withSteps);
-        CompletionStage<List<Versioned<LiveNode>>> live = store.list(RecordKind.LIVE);
-        return nodes.thenCombine(live, AgentAccess::nodeViews)
-                .thenCombine(vms, (known, stored) -> unjudged(known, byKey(stored, VmRecord::id)))
-                .thenCombine(operations, ClusterView::withOperations);
-    }
-
-    private static SortedMap<OperationId, Operation> withSteps(
-            List<Versioned<Operation>> heads, List<Versioned<StepPage>> pages) {
-        Map<RecordKey<StepPage>, StepPage> byKey =
-                pages.stream().collect(Collectors.toMap(Versioned::key, Versioned::value));
-        SortedMap<OperationId, Operation> operations = new TreeMap<>();
-        heads.forEach(head -> StepPages.join(head.value(), key -> Optional.ofNullable(byKey.get(key)))
-                .ifPresent(whole -> operations.put(whole.id(), whole)));
-        return operations;
-    }
-
-    private static SortedMap<NodeId, NodeView> nodeViews(
-            List<Versioned<NodeRecord>> nodes, List<Versioned<LiveNode>> live) {
-        SortedMap<NodeId, LiveNode> sessions = byKey(live, LiveNode::id);
-        SortedMap<NodeId, NodeView> views = new TreeMap<>();
-        nodes.forEach(node -> views.put(
-                node.value().id(),
-                new NodeView(
-                        node.value(),
-                        Optional.ofNullable(sessions.get(node.value().id())),
-                        Optional.empty())));
-        return views;
-    }
-
-    private static <K extends Comparable<K>, T> SortedMap<K, T> byKey(List<Versioned<T>> records, Function<T, K> key) {
-        SortedMap<K, T> map = new TreeMap<>();
-        records.forEach(record -> map.put(key.apply(record.value()), record.value()));
-        return map;
-    }
-
-    private ClusterView unjudged(SortedMap<NodeId, NodeView> nodes, SortedMap<VmId, VmRecord> vms) {
-        return new ClusterView(
-                0,
-                loop.instant(),
-                loop.instant(),
-                ClusterSettings.UNSTORED,
-                nodes,
-                vms,
-                new TreeMap<>(),
-                VoterSet.NONE,
-                new TreeMap<>());
     }
 
     private GetStatusResponse stale(ClusterView view) {
         Fault why = hypervisorFailure
                 .get()
                 .map(failure -> FaultCatalog.waitsForHypervisor(self, failure))
-                .orElseGet(FaultCatalog::noCoordinator);
-        GetStatusResponse answer =
-                withoutCoordinator(StatusResponses.of(view, key -> Optional.empty(), Validation.NONE), why);
+                .orElseGet(() -> StoredStatus.problem(view));
+        GetStatusResponse answer = withoutCoordinator(StoredStatus.of(view), why);
         lastRead = answer;
         return answer;
     }
@@ -315,7 +248,7 @@ final class AgentAccess implements ClusterAccess {
     private GetStatusResponse withoutCoordinator(GetStatusResponse.Builder status, Fault why) {
         FaultMessages.setProblems(status, List.of(why));
         FaultMessages.setNews(status, List.of());
-        // Without a coordinator the settings are not read, so advice about them would be wrong.
+        // Without a coordinator there are no reports, so advice could be wrong.
         return status.clearAdvice()
                 .setCluster(cluster)
                 .setAnsweredBy(self.value())
@@ -324,7 +257,7 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private static String text(Throwable failure) {
-        return failure instanceof java.util.concurrent.TimeoutException
+        return failure instanceof TimeoutException || failure.getCause() instanceof TimeoutException
                 ? "no answer within " + READ_SECONDS + " s"
                 : String.valueOf(failure.getMessage());
     }

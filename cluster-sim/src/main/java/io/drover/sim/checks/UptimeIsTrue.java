@@ -7,18 +7,25 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.GuestEvent;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** The availability report counts at most five seconds of any outage as uptime. */
+/** The availability report counts at most five seconds of any outage as uptime, or ten without a heartbeat. */
 final class UptimeIsTrue extends Invariant {
     private static final Duration TOLERANCE = Duration.ofSeconds(5);
+
+    /** Only the host's next look at the share can show that such a guest's disks hang. */
+    private static final Duration WITHOUT_HEARTBEAT = Duration.ofSeconds(10);
+
     private static final long LOOK_EVERY = 950_000_000L;
 
     private final Checks.Availability availability;
     private final Map<VmId, Long> downSince = new TreeMap<>();
     private final List<TrueOutage> outages = new ArrayList<>();
+    private final Set<VmId> withoutHeartbeat = new HashSet<>();
     private long lookedAt;
 
     private record TrueOutage(VmId vm, long from, long to) {}
@@ -47,8 +54,10 @@ final class UptimeIsTrue extends Invariant {
         for (VmId vm : cluster.ledger().accounts().keySet()) {
             if (cluster.isWorking(vm)) {
                 end(vm, lookedAt);
-            } else {
-                downSince.putIfAbsent(vm, now);
+            } else if (downSince.putIfAbsent(vm, now) == null
+                    && cluster.ledger().account(vm).hosts().stream()
+                            .anyMatch(host -> cluster.machine(host).hypervisor().lacksHeartbeat(vm))) {
+                withoutHeartbeat.add(vm);
             }
         }
         lookedAt = now;
@@ -71,7 +80,7 @@ final class UptimeIsTrue extends Invariant {
     private void compare(TrueOutage outage, Checks.Availability.Report report) {
         judges();
         Duration up = report.uptime(outage.vm, outage.from, outage.to);
-        if (up.compareTo(TOLERANCE) > 0) {
+        if (up.compareTo(withoutHeartbeat.contains(outage.vm) ? WITHOUT_HEARTBEAT : TOLERANCE) > 0) {
             broken(outage.vm + " was down from " + Journal.seconds(outage.from) + " to " + Journal.seconds(outage.to)
                     + ", and the availability report counts " + up.toMillis() + " ms of that as uptime");
         }

@@ -146,6 +146,9 @@ public sealed interface Act {
     /** A guest's system hangs, until it is started anew. */
     record GuestHang(VmId vm) implements Act {}
 
+    /** A guest works on as one without a guest agent or integration services. */
+    record NoHeartbeat(VmId vm) implements Act {}
+
     /** A host's probe called "hardware" reaches a level. */
     record Probe(NodeId node, HealthLevel level) implements Act {}
 

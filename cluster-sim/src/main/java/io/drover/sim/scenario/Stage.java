@@ -264,6 +264,8 @@ public final class Stage {
             world.machines().forEach(machine -> machine.hypervisor().crash(crash.vm()));
         } else if (act instanceof Act.GuestHang hang) {
             world.machines().forEach(machine -> machine.hypervisor().hang(hang.vm()));
+        } else if (act instanceof Act.NoHeartbeat guest) {
+            world.machines().forEach(machine -> machine.hypervisor().removeHeartbeat(guest.vm()));
         } else if (act instanceof Act.Probe probe) {
             machine(probe.node()).health(probe.level());
         } else if (act instanceof Act.GuestShutdown shutdown) {

@@ -135,6 +135,7 @@ final class Steps {
         add("guestShutdown", Act.GuestShutdown.class, vm);
         add("crash", Act.GuestCrash.class, vm);
         add("hang", Act.GuestHang.class, vm);
+        add("noHeartbeat", Act.NoHeartbeat.class, vm);
         add("slowShutdown", Act.SlowShutdown.class, vm, time("takes"));
         add("slowMigration", Act.SlowMigration.class, vm, time("takes"));
         add("fileServer", Act.FileServer.class, time("keeps"), Field.flag("closes"), Field.flag("reopens"));

@@ -36,6 +36,9 @@ final class Guest {
     /** Whether its system hangs, and has stopped its heartbeat. */
     boolean hangs;
 
+    /** Whether it runs without a guest agent or integration services, so that nothing shows whether it works. */
+    boolean lacksHeartbeat;
+
     /** How often its disks had been opened when its memory was saved. */
     int savedAfter;
 
@@ -66,6 +69,7 @@ final class Guest {
     Guest copy() {
         Guest copy = new Guest(spec, state);
         copy.hangs = hangs;
+        copy.lacksHeartbeat = lacksHeartbeat;
         copy.configuration = configuration;
         copy.savedAfter = savedAfter;
         copy.intrusionsThen = intrusionsThen;
@@ -73,7 +77,7 @@ final class Guest {
     }
 
     Vitals vitals() {
-        if (state != GuestState.RUNNING) {
+        if (state != GuestState.RUNNING || lacksHeartbeat) {
             return stall == Stall.PAUSED ? Vitals.STALLED : Vitals.UNKNOWN;
         }
         return hangs || stall == Stall.WAITING ? Vitals.SILENT : Vitals.BEATING;

@@ -119,7 +119,8 @@ public final class SimHypervisor {
                 guest.busyWith,
                 ReplicationRole.NONE,
                 guest.vitals(),
-                false);
+                false,
+                0);
     }
 
     /** Returns a guest's state; empty if there is no such guest. */
@@ -366,6 +367,20 @@ public final class SimHypervisor {
         if (guest != null && isExecuting(vm)) {
             guest.hangs = true;
         }
+    }
+
+    /** Makes a guest one that has no heartbeat to ask for. */
+    public void removeHeartbeat(VmId vm) {
+        Guest guest = guests.get(vm);
+        if (guest != null) {
+            guest.lacksHeartbeat = true;
+        }
+    }
+
+    /** See {@link #removeHeartbeat}. */
+    public boolean lacksHeartbeat(VmId vm) {
+        Guest guest = guests.get(vm);
+        return guest != null && guest.lacksHeartbeat;
     }
 
     /** Returns whether a guest hangs, or did when it was turned off. */

@@ -11,6 +11,7 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.time.Duration;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -95,5 +96,21 @@ class CrashTest extends EstateFixture {
                 .singleElement()
                 .asString()
                 .contains("WARNING", "automatic recovery action 3");
+    }
+
+    @Test
+    void eachCrashIsReportedAlthoughHypervRestartsTheVmBetweenTwoPolls() {
+        var vm = running();
+        for (int crash = 0; crash < 2; crash++) {
+            long known = polled(site.one).lastCrash();
+            // The next poll must find a shorter uptime than the last, also on a busy machine.
+            await().during(Duration.ofSeconds(3))
+                    .atMost(LIMIT)
+                    .until(() -> polled(site.one).lastCrash() == known);
+
+            new OtherHands(hv1, vm).endWorker();
+
+            await().atMost(LIMIT).until(() -> polled(site.one).hasCrashedSince(known));
+        }
     }
 }

@@ -31,6 +31,7 @@ public final class GuestLog {
     private final String bootId;
     private final Deque<GuestRun> ended = new ArrayDeque<>();
     private final Map<VmId, Instant> runningSince = new LinkedHashMap<>();
+    private Map<VmId, GuestStatus> polledGuests = Map.of();
     private String polledBootId;
     private Instant polledAt;
     private boolean isFirstPoll = true;
@@ -75,6 +76,8 @@ public final class GuestLog {
         for (VmId vm : List.copyOf(runningSince.keySet())) {
             if (hasRebooted) {
                 end(vm, OutageCause.HOST_LOST, boot.filter(at -> poll.isWorking(vm)));
+            } else if (!hasGap && hasCrashed(polledGuests.get(vm), poll.guests().get(vm))) {
+                end(vm, OutageCause.CRASHED, Optional.empty());
             } else if (hasGap || !poll.isWorking(vm)) {
                 end(vm, cause(poll.guests().get(vm)), Optional.empty());
             }
@@ -86,7 +89,12 @@ public final class GuestLog {
         }
         isFirstPoll = false;
         polledBootId = bootId;
+        polledGuests = poll.guests();
         extendTo(poll.at());
+    }
+
+    private static boolean hasCrashed(@Nullable GuestStatus before, @Nullable GuestStatus now) {
+        return before != null && now != null && now.hasCrashedSince(before.lastCrash());
     }
 
     /** Records that nothing has changed from the last poll to the given time. */

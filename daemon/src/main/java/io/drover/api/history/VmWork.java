@@ -15,6 +15,7 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestWork;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -46,8 +47,8 @@ final class VmWork {
         return view.node(id)
                 .filter(host -> NodeStates.isHeard(host, view.now()))
                 .filter(host -> host.guest(vm.id())
-                        .filter(guest ->
-                                guest.state().isExecuting() && !guest.vitals().isAiling())
+                        .filter(guest -> GuestWork.isWorking(
+                                guest.state(), host.abilities().vitalsOf(vm.spec(), guest)))
                         .isPresent())
                 .flatMap(NodeView::heard)
                 .filter(heard -> !heard.report().health().poll().unconfirmed().contains(vm.id()))
@@ -68,7 +69,8 @@ final class VmWork {
         }
         Optional<GuestReport> guest = host.guest(vm.id());
         GuestState state = guest.map(GuestReport::state).orElse(GuestState.OFF);
-        Optional<OutageCause> ailment = guest.flatMap(known -> ailment(known.vitals()));
+        Optional<OutageCause> ailment =
+                guest.flatMap(known -> ailment(host.abilities().vitalsOf(vm.spec(), known)));
         if (state.isExecuting()) {
             return ailment.orElse(OutageCause.UNSEEN);
         } else if (vm.phase() instanceof Phase.Migrating move) {

@@ -21,6 +21,7 @@ import io.drover.cli.shell.ExitCode;
 import io.drover.cli.shell.Surroundings;
 import io.drover.config.ConfigFile;
 import io.drover.model.text.Summaries;
+import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.JoinResponse;
 import io.drover.proto.v1.NodeState;
@@ -249,7 +250,7 @@ abstract class SetupCommand extends BaseCommand {
                         && (node.getState() == NodeState.NODE_STATE_UP
                                 || node.getState() == NodeState.NODE_STATE_PAUSED)
                         && node.getClosedForCount() == 0);
-        return isUp
+        return isUp && status.getHealth() != ClusterHealth.CLUSTER_HEALTH_NO_COORDINATOR
                 ? Optional.empty()
                 : Optional.of("the node is not up; " + String.join("; ", status.getProblemsList()));
     }

@@ -12,6 +12,7 @@ import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.ClusterHealth;
 import io.drover.proto.v1.FailoverPolicy;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
@@ -163,7 +164,12 @@ public final class StatusView {
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
         for (NodeStatus node : status.getNodesList()) {
             if (node.getOtherVmsCount() > 0) {
-                lines.add(line("unclustered", "on " + node.getName() + ": " + Summaries.names(node.getOtherVmsList())));
+                boolean isSilent = node.getState() == NodeState.NODE_STATE_DOWN
+                        || node.getState() == NodeState.NODE_STATE_ISOLATED;
+                lines.add(line(
+                        "unclustered",
+                        (isSilent ? "last seen on " : "on ") + node.getName() + ": "
+                                + Summaries.names(node.getOtherVmsList())));
             }
         }
         if (status.getOpenNodesCount() > 0) {

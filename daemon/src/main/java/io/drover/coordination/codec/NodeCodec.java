@@ -186,13 +186,15 @@ public final class NodeCodec {
         return io.drover.proto.v1.Strangers.newBuilder()
                 .setIncarnation(unmanaged.incarnation())
                 .addAllVms(unmanaged.vms().stream().map(VmId::value).toList())
+                .addAllLostVms(unmanaged.lost().stream().map(VmId::value).toList())
                 .build();
     }
 
     private static UnmanagedGuests fromProto(io.drover.proto.v1.Strangers message) {
         return new UnmanagedGuests(
                 message.getIncarnation(),
-                new TreeSet<>(message.getVmsList().stream().map(VmId::new).toList()));
+                new TreeSet<>(message.getVmsList().stream().map(VmId::new).toList()),
+                new TreeSet<>(message.getLostVmsList().stream().map(VmId::new).toList()));
     }
 
     public static LiveRecord toProto(LiveNode live, Provenance provenance) {

@@ -34,6 +34,7 @@ final class Actions {
             case RESUME ->
                 vm.ownership().isResumedToShutDown =
                         record.filter(Duties::isToBeShutDown).isPresent();
+            case START -> vm.ownership().crashedAt = null;
             case TRY_DISKS -> vm.retries.triesDisks(core.now);
             case SHUT_DOWN -> vm.shutdown.asks(record.orElseThrow(), core.isHostLeaving, core.now);
             case RESET -> vm.reset.begin();

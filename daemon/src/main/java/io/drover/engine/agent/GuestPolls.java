@@ -147,6 +147,9 @@ final class GuestPolls {
         if (!vm.is(GuestState.PAUSED)) {
             vm.suspension.pauseEnded();
         }
+        if (vm.guest() != null) {
+            ReportedCrashes.notice(core, vm, vm.guest(), before == null);
+        }
         if (vm.guest() != null && vm.known.isUnknown()) {
             reads.read(vm);
         }

@@ -250,6 +250,10 @@ final class OutsideActs {
         if (isHeld) {
             return Optional.empty();
         }
+        Optional<Duty> afterCrash = ReportedCrashes.duty(core, vm, record);
+        if (afterCrash.isPresent()) {
+            return afterCrash;
+        }
         if (record.has(Kind.SAVED) && !vm.is(GuestState.SAVED)) {
             return store(record.withoutOutsideAct(), "is no longer saved");
         }

@@ -47,6 +47,10 @@ final class OwnershipState {
     /** When the guest was restarted without a record of its crash. */
     final List<Instant> unrecordedRestarts = new ArrayList<>();
 
+    /** When a crash was noticed that {@link ReportedCrashes} have yet to deal with; null if there is none. */
+    @Nullable
+    Instant crashedAt;
+
     /** When a guest that went off during a job counts as crashed; {@link Instant#MAX} if there is none. */
     Instant crashIsSureAt = Instant.MAX;
 

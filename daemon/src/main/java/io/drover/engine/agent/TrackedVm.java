@@ -76,6 +76,9 @@ final class TrackedVm {
 
     private OwnershipState ownership = new OwnershipState();
 
+    /** {@link GuestStatus#lastCrash} at the last poll. A status that a call has changed does not have it. */
+    long lastCrash;
+
     TrackedVm(VmId id) {
         this.id = id;
     }

@@ -47,6 +47,7 @@ public final class OptionalFeatures {
             entry("Msvm_SummaryInformation.NumberOfProcessors", "processor load"),
             entry("Msvm_SummaryInformation.ProcessorLoad", "processor load"),
             entry("Msvm_SummaryInformation.ReplicationState", "detecting a failed-over replica that is off"),
+            entry("Msvm_SummaryInformation.UpTime", "reporting crashes after which Hyper-V restarts a VM"),
             entry("Msvm_SyntheticEthernetPortSettingData", "keeping MAC addresses"),
             entry("Msvm_VirtualEthernetSwitch.HealthState", "switch health monitoring"),
             entry("Msvm_VirtualEthernetSwitch.OperationalStatus", "switch status monitoring"),

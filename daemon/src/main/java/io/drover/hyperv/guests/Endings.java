@@ -143,21 +143,33 @@ public final class Endings {
     }
 
     private boolean hasCrashed(SystemFacts system) {
-        OptionalLong crash = crashesSinceOff(system.guid()).stream()
-                .filter(event -> event.texts("InsertionStrings").stream()
-                        .anyMatch(value -> value.toUpperCase(Locale.ROOT).contains(system.guid())))
-                .mapToLong(event -> event.uint32("RecordNumber").orElse(0))
-                .max();
+        OptionalLong crash = findCrash(system.guid(), Duration.ZERO);
         return crash.isPresent()
                 && !Long.valueOf(crash.getAsLong()).equals(explained.put(system.guid(), crash.getAsLong()));
     }
 
-    private List<CimInstance> crashesSinceOff(String guid) {
+    /** Returns the record number of the last crash after which a VM was found off; 0 if there was none. */
+    long explainedCrash(String guid) {
+        return explained.getOrDefault(guid, 0L);
+    }
+
+    /** Reads the record number of a VM's last crash, back to the given time before its last change of state. */
+    OptionalLong findCrash(String guid, Duration earlier) {
+        return recentCrashes(guid, earlier).stream()
+                .filter(event -> event.texts("InsertionStrings").stream()
+                        .anyMatch(value -> value.toUpperCase(Locale.ROOT).contains(guid)))
+                .mapToLong(event -> event.uint32("RecordNumber").orElse(0))
+                .max();
+    }
+
+    private List<CimInstance> recentCrashes(String guid, Duration earlier) {
         // A management service that is restarting hides the VM.
-        Optional<Instant> off = calls.get("a VM", HostCalls.vm(guid))
+        Optional<Instant> changed = calls.get("a VM", HostCalls.vm(guid))
                 .orElseThrow(() -> ErrorCodes.exception("cannot read a VM", HypervProblem.NOT_FOUND, ""))
                 .instant("TimeOfLastStateChange");
-        return off.map(at -> CimQuery.of(CimNamespace.CIMV2, CRASHES + CimQuery.quoted(at.minus(BEFORE))))
+        return changed.map(at -> CimQuery.of(
+                        CimNamespace.CIMV2,
+                        CRASHES + CimQuery.quoted(at.minus(BEFORE).minus(earlier))))
                 .map(query -> calls.list("the log of Hyper-V", query))
                 .orElse(List.of());
     }

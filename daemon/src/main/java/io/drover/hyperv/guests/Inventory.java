@@ -33,21 +33,21 @@ import java.util.stream.Collectors;
  * Lists all VMs on the host in one poll. GetSummaryInformation returns everything in one response. If that exceeds the
  * host's size limit (about 80 VMs with WinRM's defaults), the same objects are queried instead, in batches and with
  * only the requested properties. A host without those objects is queried for its computer systems, which lack
- * heartbeat, load and dynamic memory.
+ * heartbeat, uptime, load and dynamic memory.
  */
 public final class Inventory {
     private static final Pattern GUID = Pattern.compile("[0-9A-Fa-f]{8}(?:-[0-9A-Fa-f]{4}){3}-[0-9A-Fa-f]{12}");
 
     /**
-     * Name, ElementName, processors, state, load, memory, heartbeat, health, operational status, memory available,
+     * Name, ElementName, processors, state, load, memory, heartbeat, uptime, health, operational status, memory available,
      * replication mode and state.
      */
-    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 109, 110, 112, 114, 115);
+    private static final List<Integer> ASKED = List.of(0, 1, 4, 100, 101, 103, 104, 105, 109, 110, 112, 114, 115);
 
     private static final CimQuery SUMMARIES = CimQuery.of(
                     CimNamespace.VIRTUALIZATION,
                     "SELECT Name,ElementName,NumberOfProcessors,EnabledState,OtherEnabledState,ProcessorLoad,MemoryUsage,"
-                            + "MemoryAvailable,Heartbeat,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
+                            + "MemoryAvailable,Heartbeat,UpTime,HealthState,OperationalStatus,ReplicationMode,ReplicationState"
                             + " FROM Msvm_SummaryInformation")
             .withBatch(200); // About 500 bytes each, so even long names stay below the smallest limit, 150 KB.
 
@@ -331,7 +331,8 @@ public final class Inventory {
                 row.uint16("Heartbeat").orElse(0),
                 row.uint16("ProcessorLoad").orElse(0),
                 row.uint16("NumberOfProcessors").orElse(1),
-                ReplicationCodes.role(row, SystemState.of(enabledState, word))));
+                ReplicationCodes.role(row, SystemState.of(enabledState, word)),
+                row.count("UpTime")));
     }
 
     /** The host does not say whether a VM that it is saving or turning off was paused, so that is remembered here. */

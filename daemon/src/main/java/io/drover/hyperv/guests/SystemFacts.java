@@ -26,6 +26,7 @@ import java.util.OptionalLong;
  * @param load processor load in percent
  * @param cpus the number of virtual processors
  * @param replicationRole its part in Hyper-V Replica
+ * @param uptime UpTime, whose unit is not documented; empty if unknown
  */
 public record SystemFacts(
         String guid,
@@ -41,7 +42,8 @@ public record SystemFacts(
         int heartbeat,
         int load,
         int cpus,
-        ReplicationRole replicationRole) {
+        ReplicationRole replicationRole,
+        OptionalLong uptime) {
     private static final int MIGRATING = 32774;
     private static final int STORAGE_LOST = 3;
     private static final int CRITICAL_IO = 32795;
@@ -93,7 +95,8 @@ public record SystemFacts(
                 heartbeat,
                 load,
                 cpus,
-                replicationRole);
+                replicationRole,
+                uptime);
     }
 
     /** Returns the bytes the guest needs: the host's figure for dynamic memory, otherwise the assigned memory. */

@@ -82,7 +82,7 @@ public enum Cause implements Labelled {
     /** The guest does not answer. */
     NO_HEARTBEAT,
 
-    /** The guest is Paused-Critical. */
+    /** The guest is Paused-Critical, or its disks hang. */
     DISKS_STALLED,
 
     /** The guest's start has not completed. */

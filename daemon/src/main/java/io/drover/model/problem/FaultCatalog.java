@@ -50,6 +50,13 @@ public final class FaultCatalog {
                 "there is no coordinator: this is the last stored state, and no failover or migration" + " can start");
     }
 
+    /** ZooKeeper answers, and most voters are connected to it. */
+    public static Fault election() {
+        String text =
+                "there is no coordinator, and an election is in progress: running VMs keep running, and this is the last stored state";
+        return Fault.of(FaultKind.NO_COORDINATOR, "", text).withRemedy(FaultRemedy.NONE);
+    }
+
     /** The answering node cannot become the coordinator, because it joins only once its hypervisor answers. */
     public static Fault waitsForHypervisor(NodeId self, String why) {
         String text = "there is no coordinator, and " + self + " cannot join until its hypervisor answers: " + why;

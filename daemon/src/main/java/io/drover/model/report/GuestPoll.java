@@ -2,6 +2,7 @@ package io.drover.model.report;
 
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.GuestWork;
 import java.time.Instant;
 import java.util.Map;
 import java.util.Set;
@@ -11,13 +12,13 @@ import java.util.Set;
  * call in progress.
  *
  * @param at by the agent's clock
- * @param guests by their names in the cluster
+ * @param guests by their names in the cluster; the vitals of owned guests account for hanging disks
  * @param owned the guests whose records name this node
  */
 public record GuestPoll(Instant at, Map<VmId, GuestStatus> guests, Set<VmId> owned) {
     /** Returns whether the guest was running, with no sign of a hang. */
     public boolean isWorking(VmId vm) {
         GuestStatus guest = guests.get(vm);
-        return guest != null && guest.state().isExecuting() && !guest.vitals().isAiling();
+        return guest != null && GuestWork.isWorking(guest.state(), guest.vitals());
     }
 }

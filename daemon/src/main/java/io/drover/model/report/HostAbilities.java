@@ -4,10 +4,12 @@ import io.drover.model.VmId;
 import io.drover.model.problem.Doubt;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.vm.GuestWork;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Need;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.Shares;
+import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import io.soabase.recordbuilder.core.RecordBuilder;
@@ -154,6 +156,13 @@ public record HostAbilities(
     public boolean hasLostAnyStorage() {
         return shares.values().stream().anyMatch(ShareReach::isLost)
                 || disks.values().stream().anyMatch(DiskAccess::isLost);
+    }
+
+    /** Returns the vitals of a guest on this host, which are {@link Vitals#STALLED} also if its disks hang. */
+    public Vitals vitalsOf(VmSpec vm, GuestReport guest) {
+        boolean waits = !disks.isEmpty()
+                && GuestWork.waitsForDisks(vm, guest.state(), guest.vitals(), disk -> access(disk) == DiskAccess.HUNG);
+        return waits ? Vitals.STALLED : guest.vitals();
     }
 
     public DiskAccess access(String disk) {

@@ -18,6 +18,8 @@ import java.util.Optional;
  * @param replicationRole its part in Hyper-V Replica
  * @param vitals whether it does its work
  * @param isEndingUnknown whether it is off, and the host cannot tell yet whether it crashed or was shut down
+ * @param lastCrash identifies its last known crash on this host, also if it runs again; 0 if there is none, or if the
+ *     hypervisor never restarts a guest by itself
  */
 @RecordBuilder
 public record GuestStatus(
@@ -33,7 +35,8 @@ public record GuestStatus(
         String busyWith,
         ReplicationRole replicationRole,
         Vitals vitals,
-        boolean isEndingUnknown)
+        boolean isEndingUnknown,
+        long lastCrash)
         implements GuestStatusBuilder.With {
     /** Creates the status of a guest that nobody else is busy with. */
     public GuestStatus(
@@ -58,7 +61,8 @@ public record GuestStatus(
                 "",
                 ReplicationRole.NONE,
                 Vitals.UNKNOWN,
-                false);
+                false,
+                0);
     }
 
     /** Creates the status of a guest identified only by name. */
@@ -69,6 +73,11 @@ public record GuestStatus(
     /** See {@link ReplicationRole#isReplica}. */
     public boolean isReplica() {
         return replicationRole.isReplica();
+    }
+
+    /** Returns whether it has crashed since a status that had the given {@link #lastCrash}. */
+    public boolean hasCrashedSince(long knownCrash) {
+        return lastCrash != 0 && lastCrash != knownCrash;
     }
 
     /** Returns a copy in another state that is not being sent. */

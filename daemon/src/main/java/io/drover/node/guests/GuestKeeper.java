@@ -39,6 +39,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 
 /**
  * Feeds events to a {@link NodeCore} one at a time and dispatches its decisions, making none itself. Serves one
@@ -104,6 +105,9 @@ public final class GuestKeeper {
 
         /** Returns whether a VM has files on a share. */
         boolean isOnShare(VmSpec vm);
+
+        /** Returns how to correct a guest's vitals for disks that hang now, which its hypervisor does not report. */
+        BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects();
     }
 
     /** Creates a keeper for the lease's incarnation. It is idle until {@link #start}. */
@@ -285,7 +289,7 @@ public final class GuestKeeper {
         }
         List<NodeDecision> decisions = core.on(event, loop.instant());
         if (event instanceof NodeEvent.Looked looked) {
-            poll.answered(looked, loop.instant());
+            poll.answered(looked, others.diskEffects(), loop.instant());
         }
         decisions.forEach(this::carryOut);
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.

@@ -2,11 +2,14 @@ package io.drover.node.guests;
 
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeEvent;
+import io.drover.engine.agent.SeenVm;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -16,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 
 /** Keeps the last successful poll of the hypervisor. Runs on the node's loop, except for the getters. */
 final class LatestPoll {
@@ -42,7 +46,7 @@ final class LatestPoll {
     }
 
     /** Call this after the core has handled the answer, because the core decides which guest is which VM. */
-    void answered(NodeEvent.Looked answer, Instant now) {
+    void answered(NodeEvent.Looked answer, BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects, Instant now) {
         if (answer.id() != requestId) {
             return;
         }
@@ -52,12 +56,15 @@ final class LatestPoll {
         Set<VmId> owned = new LinkedHashSet<>();
         for (GuestStatus known : core.guests()) {
             GuestStatus found = listed.get(key(known));
+            Optional<VmRecord> own = core.record(known.vm())
+                    .map(SeenVm::record)
+                    .filter(vm -> vm.phase().nodes().contains(self));
             if (found != null) {
-                guests.put(known.vm(), found);
+                guests.put(
+                        known.vm(),
+                        own.isPresent() ? diskEffects.apply(own.get().spec(), found) : found);
             }
-            if (core.record(known.vm())
-                    .filter(seen -> seen.record().phase().nodes().contains(self))
-                    .isPresent()) {
+            if (own.isPresent()) {
                 owned.add(known.vm());
             }
         }

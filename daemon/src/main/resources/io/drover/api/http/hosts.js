@@ -18,13 +18,13 @@ function chip(vm, isArriving) {
     </li>`;
 }
 
-function guests(snapshot, node) {
+function guests(snapshot, node, hasOthers = false) {
   const { vms } = snapshot.status;
   const own = vms.filter((vm) => vm.node === node);
   const arriving = vms.filter((vm) => vm.move?.target === node && vm.node !== node);
   const more = snapshot.hosted[node] - own.length;
   return own.length + arriving.length === 0
-    ? html`<p class="empty">No VMs</p>`
+    ? html`<p class="empty">${hasOthers ? "No clustered VMs" : "No VMs"}</p>`
     : html`
     <ul class="vms">
       ${own.map((vm) => chip(vm, false))} ${arriving.map((vm) => chip(vm, true))}
@@ -32,10 +32,13 @@ function guests(snapshot, node) {
     </ul>`;
 }
 
-const unclustered = ({ name, otherVms }) =>
-  otherVms.length
-    ? html`<p><a href=${address({ view: "discover", filter: name })}>${counted(otherVms.length, "unclustered VM")}</a></p>`
-    : nothing;
+function unclustered({ name, state, otherVms }) {
+  if (otherVms.length === 0) return nothing;
+  const count = counted(otherVms.length, "unclustered VM");
+  return state === "Down" || state === "Isolated"
+    ? html`<p><a href=${address({ view: "host", name })}>${count} when last seen</a></p>`
+    : html`<p><a href=${address({ view: "discover", filter: name })}>${count}</a></p>`;
+}
 
 const windows = ({ name, nodes, volumes, roles }) => html`
   <section class="card" aria-label="Windows cluster ${name}">
@@ -98,7 +101,7 @@ function card(snapshot, node) {
         node.witness
           ? nothing
           : html`
-        ${guests(snapshot, node.name)} ${unclustered(node)}
+        ${guests(snapshot, node.name, node.otherVms.length > 0)} ${unclustered(node)}
         <div class="buttons">${hostButtons(node, snapshot.hosted[node.name])}</div>`
       }
     </article>`;

@@ -225,7 +225,10 @@ final class Samples {
                 List.of(AT, AT.plusSeconds(60)),
                 Optional.of(AT.plusSeconds(7200)),
                 true,
-                new UnmanagedGuests(4, new TreeSet<>(List.of(new VmId("own1"), new VmId("own2")))),
+                new UnmanagedGuests(
+                        4,
+                        new TreeSet<>(List.of(new VmId("own1"), new VmId("own2"))),
+                        new TreeSet<>(List.of(new VmId("own3")))),
                 new NodeHome("5f0c", new TreeSet<>(List.of("3cecef0012ab", "3cecef0012ac")), "10.0.0.1:7071"),
                 Optional.of(AT.plusSeconds(90)),
                 true,

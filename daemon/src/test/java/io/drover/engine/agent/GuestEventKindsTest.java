@@ -6,10 +6,17 @@ import io.drover.engine.guard.GuardWatch;
 import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.node.LeaseState;
+import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Incidents are told from the kinds of these events. */
 class GuestEventKindsTest {
@@ -60,5 +67,49 @@ class GuestEventKindsTest {
         world.pass(GuardWatch.REST_BEFORE_SAVE);
         leaseIs(LeaseState.GIVEN_UP, LeaseState.HELD);
         assertThat(kinds()).containsExactly(EventKind.VM_PAUSED_FOR_LEASE, EventKind.VM_RESTORED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "PROTECTED, RUNNING",
+        "PROTECTED, OFF",
+        "MOVED, RUNNING",
+        "MOVED, OFF",
+        "WATCHED, RUNNING",
+        "WATCHED, OFF"
+    })
+    void eachCrashIsRecordedOnceWhoeverRestartsTheGuest(ProtectionLevel level, GuestState found) {
+        world.change(stored().withSpec(stored().spec().withCare(level)));
+        world.settle();
+
+        world.lastCrash = 7;
+        world.guests.put(VM, found);
+        world.pass(Duration.ofSeconds(5));
+        world.guests.put(VM, GuestState.RUNNING);
+        world.pass(Duration.ofSeconds(30));
+
+        assertThat(kinds()).containsExactly(EventKind.VM_CRASHED, EventKind.VM_STARTED);
+        world.rejoin(Optional.empty());
+        leaseIs(LeaseState.HELD);
+        world.pass(Duration.ofSeconds(5));
+        assertThat(stored().failures()).hasSize(1);
+        assertThat(stored().desired()).isEqualTo(DesiredState.RUNNING);
+    }
+
+    @Test
+    void aMonitoredGuestThatStaysOffAfterACrashIsNotStarted() {
+        world.change(stored().withSpec(stored().spec().withCare(ProtectionLevel.WATCHED)));
+        world.settle();
+
+        world.lastCrash = 7;
+        world.guests.put(VM, GuestState.OFF);
+        world.pass(Duration.ofSeconds(30));
+
+        assertThat(kinds()).containsExactly(EventKind.VM_CRASHED);
+        assertThat(stored().desired()).isEqualTo(DesiredState.OFF);
+    }
+
+    private VmRecord stored() {
+        return Objects.requireNonNull(world.store.get(VM)).record();
     }
 }

@@ -60,6 +60,7 @@ class NodeWorld {
 
     Vitals vitals = Vitals.UNKNOWN;
     boolean isEndingUnknown;
+    long lastCrash;
     final Set<VmId> locked = new HashSet<>();
     /** Guests whose memory is being sent. */
     final Set<VmId> sending = new HashSet<>();

@@ -33,6 +33,7 @@ final class NodeWorldHypervisor {
                                 .orElse(world.hypervisorId),
                         world.definition,
                         false)
+                .withLastCrash(world.lastCrash)
                 .withIsEndingUnknown(world.isEndingUnknown && state == GuestState.OFF)
                 .withVitals(state.isInMemory() ? world.vitals : Vitals.UNKNOWN)));
         return new NodeEvent.Looked(poll.id(), seen);

@@ -27,7 +27,8 @@ class UnreadableRegistrationsTest {
             0,
             0,
             1,
-            ReplicationRole.NONE);
+            ReplicationRole.NONE,
+            OptionalLong.empty());
 
     private final UnreadableRegistrations registrations = new UnreadableRegistrations();
 

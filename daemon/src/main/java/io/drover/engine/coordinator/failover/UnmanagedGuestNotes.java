@@ -35,7 +35,7 @@ public final class UnmanagedGuestNotes {
         if (Suspicion.isOff(node, round.view())) {
             // It runs nothing, regardless of its lease.
 
-            return new UnmanagedGuests(record.incarnation(), new TreeSet<>());
+            return record.unmanaged().off(record.incarnation());
         }
         if (record.fencing() != FencingState.CLEAR
                 || !NodeStates.isHeard(node, round.view().now())) {

@@ -20,6 +20,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -155,8 +156,13 @@ public final class HealthWatch {
     private Map<VmId, Instant> ailingSince(List<NodeView> hosts, ClusterView view) {
         List<Ailment> found = new ArrayList<>();
         for (NodeView host : hosts) {
-            for (GuestReport guest : host.heard().orElseThrow().ailing()) {
+            Collection<GuestReport> suspects = host.abilities().disks().isEmpty()
+                    ? host.heard().orElseThrow().ailing()
+                    : host.heard().orElseThrow().report().guests();
+            for (GuestReport guest : suspects) {
                 view.vm(guest.vm())
+                        .filter(vm ->
+                                host.abilities().vitalsOf(vm.spec(), guest).isAiling())
                         .filter(vm -> vm.phase() instanceof Phase.Placed placed
                                 && placed.owner().equals(host.id()))
                         .map(vm -> GuestResets.storageHindrance(host.abilities(), vm.spec())

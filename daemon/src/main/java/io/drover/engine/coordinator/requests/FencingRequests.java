@@ -16,14 +16,12 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.node.ProofKind;
-import io.drover.model.node.UnmanagedGuests;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
 import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 
 /** Handles the fence, confirm-dead and clear-quarantine requests. */
 final class FencingRequests {
@@ -120,7 +118,7 @@ final class FencingRequests {
     static NodeRecord confirmed(NodeRecord node, String proof, ClusterView view) {
         return NodeRecordBuilder.builder(
                         Fencing.fenced(node, new Fencing.Proof(ProofKind.ADMINISTRATOR, proof), view.now()))
-                .unmanaged(new UnmanagedGuests(node.incarnation(), new TreeSet<>()))
+                .unmanaged(node.unmanaged().off(node.incarnation()))
                 .confirmedOff(node.incarnation())
                 .build();
     }

@@ -11,6 +11,7 @@ import io.drover.model.event.Severity;
 import io.drover.model.text.Words;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
+import io.drover.model.vm.VmRecord;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,7 +42,7 @@ public final class HealthChanges {
                 .flatMap(name -> view.vm(name).stream())
                 .forEach(vm -> vm.phase()
                         .node()
-                        .flatMap(owner -> ofGuest(view, vm.id(), owner))
+                        .flatMap(owner -> ofGuest(view, vm, owner))
                         .ifPresent(changes::add));
         return changes;
     }
@@ -50,7 +51,16 @@ public final class HealthChanges {
         return these.keySet().stream().filter(key -> !others.containsKey(key));
     }
 
-    private static Optional<Reason> ofGuest(ClusterView view, VmId vm, NodeId owner) {
+    private static Optional<Reason> ofGuest(ClusterView view, VmRecord record, NodeId owner) {
+        VmId vm = record.id();
+        if (VmStates.hasHangingDisks(record, owner, view)) {
+            return Optional.of(Reason.of(
+                            Severity.ERROR,
+                            EventKind.VM_HUNG,
+                            vm,
+                            "is stalled on " + owner + ": " + VmStates.DISKS_HANG)
+                    .on(owner));
+        }
         return Reports.guest(view, vm, owner)
                 .filter(guest -> guest.vitals().isAiling() || guest.state() == GuestState.RUNNING)
                 .map(guest -> guest.vitals().isAiling()

@@ -96,7 +96,7 @@ final class VmProblems {
             return Optional.of(FaultCatalog.vmKept(vm.id(), host.get()));
         } else if (state == VmState.FAILED || waits) {
             return Optional.of(fault(FaultKind.VM_DOWN, vm, condition));
-        } else if (state == VmState.UNMONITORED) {
+        } else if (state == VmState.UNMONITORED && condition.cause() != Cause.WHEREABOUTS_UNKNOWN) {
             Fault fault = fault(FaultKind.VM_UNMONITORED, vm, condition);
             return Optional.of(fault.cause() == Cause.HOST_DOWN ? fault.withRemedy(FaultRemedy.CONFIRM_DEAD) : fault);
         }

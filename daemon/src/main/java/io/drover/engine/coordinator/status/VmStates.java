@@ -46,6 +46,8 @@ import org.jspecify.annotations.Nullable;
  * one view.
  */
 public final class VmStates {
+    static final String DISKS_HANG = "its disks do not answer";
+
     private static final Set<VmState> NOT_RUNNING =
             Set.of(VmState.OFF, VmState.SAVED, VmState.PAUSED, VmState.UNMONITORED);
 
@@ -201,11 +203,25 @@ public final class VmStates {
                     () -> "it was saved outside Drover, so the cluster does not restore it");
         }
         return switch (state) {
-            case RUNNING -> new Found(VmState.RUNNING, () -> aside(vm, message.get()));
+            case RUNNING ->
+                new Found(
+                        VmState.RUNNING,
+                        false,
+                        () -> hasHangingDisks(vm, owner, view)
+                                ? new Why(Cause.DISKS_STALLED, DISKS_HANG)
+                                : new Why(Cause.NONE, aside(vm, message.get())));
             case PAUSED, ARRIVED, DEPARTED -> new Found(VmState.PAUSED, () -> paused(vm, message.get()));
             case SAVED -> new Found(VmState.SAVED, message);
             case OFF, INCOMING -> starting(guest.isPresent(), message);
         };
+    }
+
+    /** Returns whether a guest stands still for its disks, although its hypervisor reports no error. */
+    static boolean hasHangingDisks(VmRecord vm, NodeId owner, ClusterView view) {
+        return view.node(owner)
+                .flatMap(host -> host.guest(vm.id())
+                        .filter(guest -> host.abilities().vitalsOf(vm.spec(), guest) != guest.vitals()))
+                .isPresent();
     }
 
     private String paused(VmRecord vm, String message) {
@@ -247,7 +263,7 @@ public final class VmStates {
                 : new Found(VmState.STARTING, message);
     }
 
-    /** Returns the state of a VM whose owner is unreachable. */
+    /** Returns the state of a VM whose owner is unreachable, or has not reported yet. */
     private Optional<Found> unseen(VmRecord vm, NodeId owner) {
         NodeView node = view.nodes().get(owner);
         if (node == null) {
@@ -258,7 +274,14 @@ public final class VmStates {
                             : owner + " is not a node of the cluster"));
         }
         return switch (nodes.computeIfAbsent(owner, unused -> NodeStates.of(node, view))) {
-            case UP, PAUSED, QUARANTINED, JOINING -> Optional.empty();
+            case UP, PAUSED, QUARANTINED -> Optional.empty();
+            case JOINING ->
+                node.report().isPresent()
+                        ? Optional.empty()
+                        : Optional.of(new Found(
+                                VmState.UNMONITORED,
+                                Cause.WHEREABOUTS_UNKNOWN,
+                                () -> "waiting for " + owner + " to report to the coordinator"));
             case DOWN -> Optional.of(onHostThatIsDown(vm, node));
             case ISOLATED ->
                 Optional.of(new Found(

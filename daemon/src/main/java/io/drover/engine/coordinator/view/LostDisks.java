@@ -6,7 +6,6 @@ import io.drover.model.problem.Obstacles;
 import io.drover.model.report.DiskAccess;
 import io.drover.model.report.GuestReport;
 import io.drover.model.report.HostAbilities;
-import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Shares;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
@@ -33,18 +32,7 @@ public record LostDisks(VmSpec vm, NodeView owner, List<String> paths) {
     }
 
     private boolean isIdle(GuestReport guest) {
-        if (!guest.isInMemory()) {
-            return true;
-        }
-        List<DiskAccess> found =
-                Shares.disksOf(vm).stream().map(owner.abilities()::access).toList();
-        return switch (guest.vitals()) {
-            case STALLED -> true;
-            case BEATING -> false;
-            case SILENT -> found.contains(DiskAccess.HUNG);
-            case UNKNOWN, DOUBTFUL ->
-                guest.state() == GuestState.RUNNING && found.stream().allMatch(DiskAccess.HUNG::equals);
-        };
+        return !guest.isInMemory() || owner.abilities().vitalsOf(vm, guest) == Vitals.STALLED;
     }
 
     /** Returns whether a host reaches all disks of the VM, although it may not be able to open them yet. */

@@ -47,7 +47,13 @@ public final class NodeStates {
             return NodeState.ISOLATED;
         } else if (!record.witness() && isWithoutLease(node)) {
             return NodeState.JOINING;
-        } else if (isQuarantined(record, view.now())) {
+        }
+        return inContact(record, view.now());
+    }
+
+    /** Returns the state of a node that reports and holds its lease. */
+    public static NodeState inContact(NodeRecord record, Instant now) {
+        if (isQuarantined(record, now)) {
             return NodeState.QUARANTINED;
         }
         return record.mode() == NodeMode.ACTIVE ? NodeState.UP : NodeState.PAUSED;

@@ -19,9 +19,23 @@ public final class OtherVms {
 
     /** Returns the guests in a node's memory that have no record, without the roles of a Windows cluster. */
     public static List<VmId> outside(ClusterView view, NodeId node) {
-        Set<String> roles = roles(view, node);
-        return view.vms().node(node).unplaced().stream()
-                .filter(vm -> view.vm(vm).isEmpty() && !view.isUnreadable(vm) && !roles.contains(vm.value()))
+        return unclustered(view, view.vms().node(node).unplaced().stream(), roles(view, node));
+    }
+
+    /** Like {@link #outside}, but goes by its record for a node that has not reported to this coordinator. */
+    public static List<VmId> lastKnown(ClusterView view, NodeView node) {
+        if (node.report().isPresent()) {
+            return outside(view, node.id());
+        }
+        // A Windows cluster fails its roles over to the other nodes.
+        Set<String> roles = view.nodes().keySet().stream()
+                .flatMap(other -> roles(view, other).stream())
+                .collect(Collectors.toSet());
+        return unclustered(view, node.record().unmanaged().lastKnown().stream(), roles);
+    }
+
+    private static List<VmId> unclustered(ClusterView view, Stream<VmId> guests, Set<String> roles) {
+        return guests.filter(vm -> view.vm(vm).isEmpty() && !view.isUnreadable(vm) && !roles.contains(vm.value()))
                 .sorted()
                 .toList();
     }

@@ -51,7 +51,10 @@ public final class RemainingVms {
     public SortedMap<VmId, String> on(NodeView node) {
         SortedMap<VmId, String> notes = new TreeMap<>(Comparator.comparing(VmId::value, NameOrder::compare));
         NodeVms reported = view.vms().node(node.id());
-        Stream.of(reported.leftOver().stream(), reported.unplaced().stream(), node.record().unmanaged().vms().stream())
+        Stream.of(
+                        reported.leftOver().stream(),
+                        reported.unplaced().stream(),
+                        node.record().unmanaged().lastKnown().stream())
                 .flatMap(Function.identity())
                 .filter(vm -> view.vm(vm).isEmpty() && !view.isUnreadable(vm))
                 .forEach(vm -> notes.put(vm, "it is not in the cluster, so Drover does not move it"));
