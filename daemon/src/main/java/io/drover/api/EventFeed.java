@@ -23,7 +23,6 @@ import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
@@ -65,15 +64,16 @@ public final class EventFeed {
     /** Returns the newest events that pass the filters, from the journals and archives of all nodes that respond. */
     CompletionStage<ListEventsResponse> list(ListEventsRequest request, Map<NodeId, Channel> peers) {
         int limit = request.getLimit() == 0 ? LIMIT_DEFAULT : Math.min(LIMIT_MOST, Math.max(1, request.getLimit()));
-        boolean isOwnOnly = request.getLocalOnly() || Forwarding.isForwarded();
-        Supplier<CompletionStage<ListEventsResponse>> answer = isOwnOnly
-                ? () -> CompletableFuture.completedStage(ListEventsResponse.newBuilder()
-                        .addAllEvents(local(request, limit).events().toList())
-                        .build())
-                : () -> gather(request, limit, peers);
         boolean isShort = isShort(request, limit);
         // The queues are separate, or two agents that query each other would deadlock.
-        return (isShort ? (isOwnOnly ? shortOwn : shortGathered) : (isOwnOnly ? longOwn : longGathered)).next(answer);
+        if (request.getLocalOnly() || Forwarding.isForwarded()) {
+            Turns own = isShort ? shortOwn : longOwn;
+            return own.compute(() -> ListEventsResponse.newBuilder()
+                    .addAllEvents(local(request, limit).events().toList())
+                    .build());
+        }
+        Turns gathered = isShort ? shortGathered : longGathered;
+        return gathered.next(() -> gather(request, limit, peers));
     }
 
     private record Search(NewestEvents events, List<String> segments) {}

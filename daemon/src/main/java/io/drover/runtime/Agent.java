@@ -8,9 +8,9 @@ import io.drover.api.ReportServer;
 import io.drover.api.StateWatch;
 import io.drover.api.events.EventJournal;
 import io.drover.api.history.EventArchive;
-import io.drover.api.history.EventReplicator;
 import io.drover.api.history.Histories;
 import io.drover.api.notify.ProblemEvents;
+import io.drover.api.history.HistoryReplicator;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -277,7 +277,7 @@ final class Agent implements AutoCloseable {
                         () -> histories.tend(isVoter.getAsBoolean(), node.node().lastReport()));
         EventLoop copier =
                 closing.add("event copier", new EventLoop("drover-event-copies", clock, Thread.NORM_PRIORITY));
-        EventReplicator replicator = new EventReplicator(journal, archive, copier::execute);
+        HistoryReplicator replicator = histories.replicator(journal, copier::execute);
         copier.every(Duration.ofMillis(250), replicator::archiveOwnEvents);
         copier.every(
                 Duration.ofSeconds(1),

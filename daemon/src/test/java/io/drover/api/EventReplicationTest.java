@@ -6,8 +6,8 @@ import static org.awaitility.Awaitility.await;
 import io.drover.api.events.EventFollower;
 import io.drover.api.events.EventJournal;
 import io.drover.api.history.EventArchive;
-import io.drover.api.history.EventReplicator;
 import io.drover.api.history.Histories;
+import io.drover.api.history.HistoryReplicator;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -65,7 +65,7 @@ class EventReplicationTest {
         final boolean isOldVersion;
         final EventJournal journal;
         final EventFeed feed;
-        final EventReplicator replicator;
+        final HistoryReplicator replicator;
         final Server server;
         final ManagedChannel channel;
 
@@ -80,12 +80,13 @@ class EventReplicationTest {
             EventArchive archive = new EventArchive(data.resolve("archive"));
             journal = EventJournal.open(data, this.name, clock);
             feed = new EventFeed(this.name, journal, archive, clock);
-            replicator = new EventReplicator(journal, archive, tasks::add);
+            Histories histories = new Histories(data, "", archive, UNUSED, clock);
+            replicator = histories.replicator(journal, tasks::add);
             String address = InProcessServerBuilder.generateName();
             InProcessServerBuilder builder =
                     InProcessServerBuilder.forName(address).directExecutor().addService(this);
             if (!isOldVersion) {
-                builder.addService(new Histories(data, "", archive, UNUSED, clock));
+                builder.addService(histories);
             }
             server = builder.build().start();
             channel = InProcessChannelBuilder.forName(address).directExecutor().build();

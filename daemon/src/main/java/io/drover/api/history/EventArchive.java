@@ -259,6 +259,12 @@ public final class EventArchive {
         return digests;
     }
 
+    /** Returns whether a segment from another agent's list may add anything. */
+    boolean lacks(String name, String digest) {
+        Summary known = segments.get(name);
+        return known == null || !known.digest().equals(digest);
+    }
+
     /** Returns a segment, which is empty if it is unknown or unreadable. */
     EventSegment segment(String name) {
         return segments.containsKey(name) ? read(name) : EventSegment.getDefaultInstance();

@@ -19,6 +19,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.function.Predicate;
 
 /** Keeps the watches of all agents in a {@link WatchIndex}, so that a query fetches only what is new. Thread-safe. */
 final class GatheredWatches {
@@ -28,6 +29,7 @@ final class GatheredWatches {
     private static final Duration LIFETIME = Duration.ofDays(1);
 
     private final ClusterAccess cluster;
+    private final Predicate<NodeId> isCopied;
     private final InstantSource clock;
 
     /** Guards the fields below. Within one turn, the answers of several agents lock the index. */
@@ -37,7 +39,9 @@ final class GatheredWatches {
     private Instant expiresAt = Instant.MIN;
     private List<String> lastSilent = List.of();
 
-    GatheredWatches(ClusterAccess cluster, InstantSource clock) {
+    /** Takes the test whether this node has all watches of another, which is then not asked. */
+    GatheredWatches(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
+        this.isCopied = isCopied;
         this.cluster = cluster;
         this.clock = clock;
     }
@@ -65,6 +69,7 @@ final class GatheredWatches {
                 kept = new SoftReference<>(index);
                 expiresAt = clock.instant().plus(LIFETIME);
             }
+            asked.removeIf(isCopied);
             return fetch(asked, index).thenApply(silent -> {
                 lastSilent = silent.stream()
                         .map(NodeId::new)

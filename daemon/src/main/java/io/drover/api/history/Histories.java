@@ -3,6 +3,7 @@ package io.drover.api.history;
 import io.drover.api.ClusterAccess;
 import io.drover.api.Observers;
 import io.drover.api.Turns;
+import io.drover.api.events.EventJournal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.report.GuestPoll;
@@ -30,10 +31,12 @@ import java.time.Instant;
 import java.time.InstantSource;
 import java.util.Optional;
 import java.util.Queue;
-import java.util.SortedMap;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import org.slf4j.Logger;
@@ -58,6 +61,9 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
     private final GuestLogFile guests;
     private final EventArchive events;
 
+    /** The agents whose watches the replicator has copied completely. */
+    private final Set<NodeId> copiedPeers = ConcurrentHashMap.newKeySet();
+
     /** If the disk hangs, the voters' repeated calls block only one thread. */
     private final Turns segmentReads = new Turns();
 
@@ -75,10 +81,15 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         this.events = events;
         this.cluster = cluster;
         this.clock = clock;
-        this.watches = new WatchFolder(dataDirectory.resolve("availability"));
+        this.watches = new WatchFolder(dataDirectory.resolve("availability"), clock);
         this.guests = new GuestLogFile(dataDirectory.resolve("availability"), bootId);
         this.load = new LoadFolder(dataDirectory.resolve("load"));
-        this.queries = new HistoryQueries(cluster, clock);
+        this.queries = new HistoryQueries(cluster, copiedPeers::contains, clock);
+    }
+
+    /** Creates the replicator of these histories. There must be only one. */
+    public HistoryReplicator replicator(EventJournal journal, Executor executor) {
+        return new HistoryReplicator(journal, events, watches, copiedPeers, executor);
     }
 
     public HistoryQueries queries() {
@@ -100,7 +111,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .join();
                 poll(view);
                 prepareQueries(view);
-            } else if (isVoter) {
+            } else if (isVoter && !copiedPeers.containsAll(cluster.peers().keySet())) {
                 cluster.coordinator().ifPresent(this::copyFrom);
             }
         } catch (CompletionException | StatusRuntimeException e) {
@@ -118,7 +129,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         while (!answers.isEmpty()) {
             answers.remove().run();
         }
-        watcher.poll(view, view.now()).ifPresent(watches::put);
+        watcher.poll(view, view.now()).ifPresent(watch -> watches.extend(watch, true));
         for (NodeId host : watcher.dueLogs()) {
             cluster.agent(host).ifPresentOrElse(agent -> fetchLog(host, agent, offset), () -> watcher.logFailed(host));
         }
@@ -146,6 +157,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
         });
     }
 
+    /** A coordinator up to 0.5.0 does not offer its watches to the replicator. */
     private void copyFrom(Channel coordinator) {
         HistoryServiceGrpc.newBlockingStub(coordinator)
                 .withDeadlineAfter(CALL)
@@ -153,7 +165,7 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
                         .setAfter(Times.toProto(watches.end()))
                         .build())
                 .getWatchesList()
-                .forEach(watches::put);
+                .forEach(watch -> watches.extend(watch, false));
     }
 
     @Override
@@ -189,23 +201,28 @@ public final class Histories extends HistoryServiceGrpc.HistoryServiceImplBase i
 
     @Override
     public void listEventSegments(ListEventSegmentsRequest request, StreamObserver<ListEventSegmentsResponse> out) {
-        SortedMap<String, String> segments = events.digests();
+        SegmentList segments = SegmentList.of(events.digests());
         ListEventSegmentsResponse.Builder answer = ListEventSegmentsResponse.newBuilder()
-                .setDigest(EventArchive.digestOf(
-                        segments.entrySet().stream().map(each -> each.getKey() + each.getValue())));
-        if (!answer.getDigest().equals(request.getKnownDigest())) {
-            answer.putAllSegments(segments);
+                .setDigest(segments.digest())
+                .putAllSegments(segments.unlessKnown(request.getKnownDigest()));
+        if (request.hasKnownWatchesDigest()) {
+            watches.offered()
+                    .ifPresent(list -> answer.setWatchesDigest(list.digest())
+                            .putAllWatches(list.unlessKnown(request.getKnownWatchesDigest())));
+            watches.own().ifPresent(answer::setCurrentWatch);
         }
         Observers.answer(CompletableFuture.completedStage(answer.build()), out);
     }
 
     @Override
     public void getEventSegment(GetEventSegmentRequest request, StreamObserver<GetEventSegmentResponse> out) {
-        Observers.answer(
-                segmentReads.compute(() -> GetEventSegmentResponse.newBuilder()
-                        .setSegment(events.segment(request.getName()))
-                        .build()),
-                out);
+        Observers.answer(segmentReads.compute(() -> segment(request.getName())), out);
+    }
+
+    private GetEventSegmentResponse segment(String name) {
+        GetEventSegmentResponse.Builder answer = GetEventSegmentResponse.newBuilder();
+        watches.read(name).ifPresentOrElse(answer::setWatch, () -> answer.setSegment(events.segment(name)));
+        return answer.build();
     }
 
     @Override

@@ -37,6 +37,7 @@ import java.util.SortedMap;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Gathers the agents' histories for an operator. Runs on the coordinator unless noted; thread-safe. */
@@ -62,8 +63,8 @@ public final class HistoryQueries {
 
     private final GatheredWatches watches;
 
-    HistoryQueries(ClusterAccess cluster, InstantSource clock) {
-        this.watches = new GatheredWatches(cluster, clock);
+    HistoryQueries(ClusterAccess cluster, Predicate<NodeId> isCopied, InstantSource clock) {
+        this.watches = new GatheredWatches(cluster, isCopied, clock);
         this.cluster = cluster;
     }
 

@@ -1,5 +1,9 @@
 package io.drover.api.history;
 
+import com.google.protobuf.DiscardUnknownFieldsParser;
+import com.google.protobuf.Parser;
+import com.google.protobuf.Timestamp;
+import io.drover.model.TimeOrder;
 import io.drover.platform.files.SharedFiles;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ListWatchesResponse;
@@ -7,24 +11,30 @@ import io.drover.proto.v1.Watch;
 import io.drover.proto.v1.WatchedPeriod;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.DirectoryIteratorException;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Stream;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The watches that this agent has made or copied, a file for each. Blocks on the disk; thread-safe. */
-public final class WatchFolder implements AutoCloseable {
+/**
+ * The watches that this agent has made or copied, a file for each. Of two copies, it keeps the longer. Thread-safe; only
+ * the synchronized methods wait for the disk.
+ */
+final class WatchFolder implements AutoCloseable {
     private static final Duration KEPT = Duration.ofDays(400);
     private static final long BYTES_MAX = 256L << 20;
     private static final int ANSWER_BYTES = 1 << 20;
@@ -32,123 +42,249 @@ public final class WatchFolder implements AutoCloseable {
     /** The newest watch grows each second. A loss of power may cost this much of it, which the hosts' logs fill in. */
     private static final Duration WRITE_EVERY = Duration.ofSeconds(30);
 
-    private static final Pattern NAME = Pattern.compile("([0-9]{1,15})\\.watch");
+    /** Reads only the period of a watch, whose two fields have the same numbers. */
+    private static final Parser<WatchedPeriod> PERIOD = DiscardUnknownFieldsParser.wrap(WatchedPeriod.parser());
+
+    private static final String SUFFIX = ".watch";
     private static final Logger LOG = LoggerFactory.getLogger(WatchFolder.class);
 
     private final Path folder;
-    private Optional<Watch> newest = Optional.empty();
+    private final InstantSource clock;
+    private final Map<String, Summary> watches = new ConcurrentHashMap<>();
+    private final AtomicBoolean hasLostWatches = new AtomicBoolean();
+    private volatile Optional<Growing> growing = Optional.empty();
+    private volatile Optional<SegmentList> offered = Optional.empty();
+    private volatile Instant droppedUntil = Instant.EPOCH;
     private Watch written = Watch.getDefaultInstance();
+    private boolean isLoaded;
+    private boolean isOfferOutdated = true;
 
-    public WatchFolder(Path folder) {
-        this.folder = folder;
+    private record Summary(Instant since, Instant until, int bytes) {
+        static Summary of(Watch watch) {
+            return of(watch.getSince(), watch.getUntil(), watch.getSerializedSize());
+        }
+
+        static Summary of(Timestamp since, Timestamp until, int bytes) {
+            return new Summary(Times.fromProto(since), Times.fromProto(until), bytes);
+        }
+
+        String name() {
+            return since.toEpochMilli() + SUFFIX;
+        }
     }
 
-    /** Takes a new watch, or a longer copy of the newest. */
-    public synchronized void put(Watch watch) {
-        if (newest.filter(known -> !known.getSince().equals(watch.getSince())).isPresent()) {
+    /** The watch that a coordinator is recording. It may be longer than its file. */
+    private record Growing(String name, Watch watch, boolean isOwn, Instant extendedAt) {}
+
+    WatchFolder(Path folder, InstantSource clock) {
+        this.folder = folder;
+        this.clock = clock;
+    }
+
+    private void load() {
+        if (!isLoaded && Files.isDirectory(folder)) {
+            try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, "*" + SUFFIX)) {
+                files.forEach(this::load);
+            } catch (IOException | DirectoryIteratorException e) {
+                LOG.warn("availability: {} cannot be read: {}", folder, e.toString());
+            }
+        }
+        isLoaded = true;
+    }
+
+    private void load(Path file) {
+        try {
+            byte[] bytes = SharedFiles.retrying(() -> Files.readAllBytes(file));
+            WatchedPeriod period = PERIOD.parseFrom(bytes);
+            requireSound(file, period.getSince(), period.getUntil());
+            Summary found = Summary.of(period.getSince(), period.getUntil(), bytes.length);
+            watches.put(found.name(), found);
+        } catch (IOException e) {
+            LOG.warn("availability: {} is left out: {}", file, e.toString());
+        }
+    }
+
+    private static void requireSound(Path file, Timestamp since, Timestamp until) throws IOException {
+        if (!Times.isValid(since)
+                || !Times.isValid(until)
+                || !file.endsWith(Summary.of(since, until, 0).name())) {
+            throw new IOException("the file is damaged");
+        }
+    }
+
+    /**
+     * Takes the watch that a coordinator is recording.
+     *
+     * @param isOwn whether this node is that coordinator
+     */
+    synchronized void extend(Watch watch, boolean isOwn) {
+        load();
+        Summary next = Summary.of(watch);
+        Summary known = watches.get(next.name());
+        if (known != null && known.until.isAfter(next.until)) {
+            return;
+        }
+        if (!isGrowing(next.name())) {
             close();
         }
-        newest = Optional.of(watch);
-        boolean isNew = !written.getSince().equals(watch.getSince());
-        if (isNew
+        growing = Optional.of(new Growing(next.name(), watch, isOwn, clock.instant()));
+        watches.put(next.name(), next);
+        if (known == null) {
+            dropOldest(next.until);
+        }
+        if (!written.getSince().equals(watch.getSince())
                 || !written.getLapsesList().equals(watch.getLapsesList())
                 || written.getRunsCount() != watch.getRunsCount()
                 || written.getAddedCount() != watch.getAddedCount()
                 || written.getRemovedCount() != watch.getRemovedCount()
-                || !end(watch).isBefore(end(written).plus(WRITE_EVERY))) {
-            write(watch, isNew);
+                || !next.until.isBefore(Times.fromProto(written.getUntil()).plus(WRITE_EVERY))) {
+            save(watch);
         }
     }
 
-    private static Instant end(Watch watch) {
-        return Times.fromProto(watch.getUntil());
+    private boolean isGrowing(String name) {
+        return growing.filter(current -> current.name.equals(name)).isPresent();
     }
 
-    private void write(Watch watch, boolean isNew) {
+    /** Returns the watch that this node is recording as the coordinator. */
+    Optional<Watch> own() {
+        return growing.filter(Growing::isOwn).map(Growing::watch);
+    }
+
+    /** Returns whether a watch from another agent's list would add anything. */
+    boolean lacks(String name, String digest) {
+        Summary known = watches.get(name);
+        return Long.parseLong(digest) > (known == null ? droppedUntil : known.until).toEpochMilli();
+    }
+
+    /**
+     * Takes another agent's copy of a finished watch.
+     *
+     * @throws UncheckedIOException if it cannot be stored
+     */
+    synchronized void add(Watch watch) {
+        load();
+        Summary copy = Summary.of(watch);
+        Summary known = watches.get(copy.name());
+        if (known != null && !copy.until.isAfter(known.until)) {
+            return;
+        }
         try {
-            Files.createDirectories(folder);
-            SharedFiles.keep(
-                    folder.resolve(Times.fromProto(watch.getSince()).toEpochMilli() + ".watch"), watch.toByteArray());
-            if (isNew) {
-                dropOldest(end(watch));
-            }
+            write(watch);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        growing = growing.filter(current -> !current.name.equals(copy.name()));
+        watches.put(copy.name(), copy);
+        isOfferOutdated = true;
+    }
+
+    private void save(Watch watch) {
+        try {
+            write(watch);
         } catch (IOException e) {
             LOG.warn("availability: {} cannot be written: {}", folder, e.toString());
         }
         written = watch;
     }
 
-    private void dropOldest(Instant now) throws IOException {
-        long bytes = 0;
-        for (Map.Entry<Instant, Path> file : files().descendingMap().entrySet()) {
-            bytes += Files.size(file.getValue());
-            if (bytes > BYTES_MAX || file.getKey().isBefore(now.minus(KEPT))) {
-                Files.delete(file.getValue());
+    private void write(Watch watch) throws IOException {
+        Files.createDirectories(folder);
+        SharedFiles.keep(folder.resolve(Summary.of(watch).name()), watch.toByteArray());
+    }
+
+    private void dropOldest(Instant now) {
+        long bytes = watches.values().stream().mapToLong(Summary::bytes).sum();
+        for (Summary watch : oldestFirst(any -> true)) {
+            if (bytes <= BYTES_MAX && !watch.since.isBefore(now.minus(KEPT))) {
+                return;
+            }
+            bytes -= watch.bytes;
+            droppedUntil = TimeOrder.later(droppedUntil, watch.until);
+            watches.remove(watch.name());
+            try {
+                Files.deleteIfExists(folder.resolve(watch.name()));
+            } catch (IOException e) {
+                LOG.warn("availability: {} cannot be deleted: {}", folder.resolve(watch.name()), e.toString());
             }
         }
+    }
+
+    private List<Summary> oldestFirst(Predicate<Summary> isWanted) {
+        return watches.values().stream()
+                .filter(isWanted)
+                .sorted(Comparator.comparing(Summary::since))
+                .toList();
+    }
+
+    /** Brings {@link #offered} up to date. A watch that is no longer extended counts as finished. */
+    synchronized void refresh() {
+        load();
+        if (growing.filter(current -> clock.instant().isAfter(current.extendedAt.plus(Watcher.GAP_MAX)))
+                .isPresent()) {
+            close();
+        }
+        if (isOfferOutdated) {
+            SortedMap<String, String> ends = new TreeMap<>();
+            watches.forEach((name, watch) -> ends.put(name, Long.toString(watch.until.toEpochMilli())));
+            growing.ifPresent(current -> ends.remove(current.name));
+            offered = Optional.of(SegmentList.of(ends));
+            isOfferOutdated = false;
+        }
+    }
+
+    /** Returns the finished watches, which change only once a day in an idle cluster. Empty until the folder is read. */
+    Optional<SegmentList> offered() {
+        return offered;
+    }
+
+    /** Whether a watch has become unreadable since the last call, and so has to be copied again. */
+    boolean takeLoss() {
+        return hasLostWatches.getAndSet(false);
     }
 
     /** Returns until when this agent has watches; the epoch if it has none. */
-    public synchronized Instant end() {
-        return newest.or(() -> Optional.ofNullable(files().lastEntry()).flatMap(file -> read(file.getValue())))
-                .map(WatchFolder::end)
-                .orElse(Instant.EPOCH);
+    synchronized Instant end() {
+        load();
+        return watches.values().stream().map(Summary::until).reduce(Instant.EPOCH, TimeOrder::later);
     }
 
     /** Returns the first watches that end after a time, without those that lie within the caller's periods. */
-    public synchronized ListWatchesResponse after(Instant time, List<WatchedPeriod> periods) {
-        ListWatchesResponse.Builder answer = ListWatchesResponse.newBuilder();
-        if (newest.filter(last -> !Times.fromProto(last.getSince()).isAfter(time))
-                .isPresent()) {
-            newest.filter(last -> end(last).isAfter(time)).ifPresent(answer::addWatches);
-            return answer.build();
-        }
-        NavigableMap<Instant, Path> files = files();
-        long bytes = 0;
+    synchronized ListWatchesResponse after(Instant time, List<WatchedPeriod> periods) {
+        load();
         PeriodMap<Boolean> known = new PeriodMap<>();
         periods.forEach(
                 period -> known.put(Times.fromProto(period.getSince()), Times.fromProto(period.getUntil()), true));
-        for (Map.Entry<Instant, Path> file : files.tailMap(Objects.requireNonNullElse(files.floorKey(time), time))
-                .entrySet()) {
-            Instant next = files.higherKey(file.getKey());
-            // The names are rounded down to milliseconds.
-            if (next != null && known.covers(file.getKey().plusMillis(1), next)) {
-                continue;
-            }
+        ListWatchesResponse.Builder answer = ListWatchesResponse.newBuilder();
+        long bytes = 0;
+        for (Summary summary : oldestFirst(each -> each.until.isAfter(time) && !known.covers(each.since, each.until))) {
             if (bytes > ANSWER_BYTES) {
                 return answer.setMore(true).build();
             }
-            Optional<Watch> watch = read(file.getValue())
-                    .map(stored -> newest.filter(last -> last.getSince().equals(stored.getSince()))
-                            .orElse(stored))
-                    .filter(found ->
-                            end(found).isAfter(time) && !known.covers(Times.fromProto(found.getSince()), end(found)));
+            Optional<Watch> watch = read(summary.name());
             watch.ifPresent(answer::addWatches);
-            bytes += watch.map(Watch::getSerializedSize).orElse(0);
+            bytes += watch.isPresent() ? summary.bytes : 0;
         }
         return answer.build();
     }
 
-    private NavigableMap<Instant, Path> files() {
-        NavigableMap<Instant, Path> found = new TreeMap<>();
-        try (Stream<Path> files = Files.isDirectory(folder) ? Files.list(folder) : Stream.empty()) {
-            files.forEach(file -> {
-                Matcher name = NAME.matcher(file.getFileName().toString());
-                if (name.matches()) {
-                    found.put(Instant.ofEpochMilli(Long.parseLong(name.group(1))), file);
-                }
-            });
-        } catch (IOException | UncheckedIOException e) {
-            LOG.warn("availability: {} cannot be read: {}", folder, e.toString());
+    /** Returns a watch, unless it is unknown or unreadable. */
+    synchronized Optional<Watch> read(String name) {
+        if (!watches.containsKey(name)) {
+            return Optional.empty();
+        } else if (isGrowing(name)) {
+            return growing.map(Growing::watch);
         }
-        return found;
-    }
-
-    private static Optional<Watch> read(Path file) {
+        Path file = folder.resolve(name);
         try {
-            return Optional.of(Watch.parseFrom(Files.readAllBytes(file)));
+            Watch watch = Watch.parseFrom(SharedFiles.retrying(() -> Files.readAllBytes(file)));
+            requireSound(file, watch.getSince(), watch.getUntil());
+            return Optional.of(watch);
         } catch (IOException e) {
             LOG.warn("availability: {} is left out: {}", file, e.toString());
+            watches.remove(name);
+            isOfferOutdated = true;
+            hasLostWatches.set(true);
             return Optional.empty();
         }
     }
@@ -156,6 +292,8 @@ public final class WatchFolder implements AutoCloseable {
     /** Writes what is only in memory. The folder can still be used. */
     @Override
     public synchronized void close() {
-        newest.filter(last -> !last.equals(written)).ifPresent(last -> write(last, false));
+        growing.map(Growing::watch).filter(last -> !last.equals(written)).ifPresent(this::save);
+        growing = Optional.empty();
+        isOfferOutdated = true;
     }
 }

@@ -6,15 +6,25 @@ import com.google.protobuf.Timestamp;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.FakeHost;
 import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.requests.Request;
+import io.drover.engine.coordinator.status.HealthChanges;
+import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.HealthFindings;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.problem.Cause;
+import io.drover.model.report.DiskAccess;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.report.NodeReport;
+import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
@@ -44,6 +54,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the coordinators' watches make of a cluster's days. */
@@ -332,14 +343,14 @@ class AvailabilityTest {
         List<Watch> all = watches.values().stream()
                 .sorted(Comparator.comparing(watch -> watch.getSince().getSeconds()))
                 .toList();
-        try (WatchFolder first = new WatchFolder(folder)) {
-            first.put(all.get(0));
-            first.put(all.get(1).toBuilder().setUntil(all.get(1).getSince()).build());
-            first.put(all.get(1));
+        try (WatchFolder first = new WatchFolder(folder, cluster::now)) {
+            first.extend(all.get(0), true);
+            first.extend(all.get(1).toBuilder().setUntil(all.get(1).getSince()).build(), true);
+            first.extend(all.get(1), true);
         }
         Files.writeString(folder.resolve("5.watch"), "damaged");
 
-        WatchFolder next = new WatchFolder(folder);
+        WatchFolder next = new WatchFolder(folder, cluster::now);
 
         assertThat(next.after(Instant.EPOCH, List.of()).getWatchesList()).isEqualTo(all);
         assertThat(next.after(Times.fromProto(all.get(0).getUntil()), List.of()).getWatchesList())
@@ -362,5 +373,36 @@ class AvailabilityTest {
         try (Stream<Path> files = Files.list(folder)) {
             assertThat(files).hasSize(25);
         }
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"UNKNOWN", "SILENT", "DOUBTFUL"})
+    void hangingDisksAreAnOutageInEveryReportUnlessTheGuestHasAHeartbeat(Vitals vitals) {
+        cluster.running(Specs.of("sql", 4).withDisks(List.of(new DiskSpec("/vms/sql.img", "raw"))), "hv1");
+        cluster.host("hv1").vitals("sql", Vitals.BEATING).finds("/vms/sql.img", DiskAccess.HUNG);
+        pass(Duration.ofSeconds(10));
+        HealthFindings before = cluster.view().findings().health();
+
+        cluster.host("hv1").vitals("sql", vitals);
+        pass(Duration.ofSeconds(20));
+
+        assertOneOutage("sql", "storage", Duration.ofSeconds(20));
+        assertThat(VmStates.of(cluster.vm("sql"), cluster.view()).cause()).isEqualTo(Cause.DISKS_STALLED);
+        assertThat(HealthChanges.between(before, cluster.view()))
+                .map(Reason::kind)
+                .containsExactly(EventKind.VM_HUNG);
+    }
+
+    @Test
+    void theGuestLogShowsACrashBetweenTwoPolls() {
+        VmId web = new VmId("web");
+        GuestLog log = log(new NodeId("hv2"));
+        for (long lastCrash : List.of(7L, 7L, 9L, 9L)) {
+            GuestStatus guest = new GuestStatus(web, GuestState.RUNNING, 0, false, "").withLastCrash(lastCrash);
+            log.add(new GuestPoll(hostTime(), Map.of(web, guest), Set.of(web)), Optional.empty());
+            cluster.tick();
+        }
+
+        assertThat(log.runs().getRunsList()).map(GuestRun::getEnd).containsExactly("crashed", "");
     }
 }

@@ -59,6 +59,7 @@ class GatheredWatchesTest {
                         // Gathering must work without a coordinator, so any other call fails the test.
                         default -> throw new UnsupportedOperationException(method.getName());
                     }),
+            node -> false,
             () -> START);
 
     private static Instant hour(int number) {
@@ -80,8 +81,8 @@ class GatheredWatchesTest {
     }
 
     private WatchFolder agent(NodeId node, int from, int to, boolean isOldVersion) throws IOException {
-        WatchFolder watches = new WatchFolder(folder.resolve(node.value()));
-        IntStream.range(from, to).forEach(hour -> watches.put(watch(hour, hour + 1)));
+        WatchFolder watches = new WatchFolder(folder.resolve(node.value()), () -> START);
+        IntStream.range(from, to).forEach(hour -> watches.add(watch(hour, hour + 1)));
         String address = InProcessServerBuilder.generateName();
         servers.add(InProcessServerBuilder.forName(address)
                 .addService(new HistoryServiceGrpc.HistoryServiceImplBase() {
@@ -127,7 +128,7 @@ class GatheredWatchesTest {
         assertThat(outages()).hasSize(20);
         assertThat(sent.getAndSet(0)).as("all, and two more first pages").isLessThanOrEqualTo(20 + 2 * 4);
 
-        own.put(watch(19, 21).toBuilder().clearLapses().build());
+        own.add(watch(19, 21).toBuilder().clearLapses().build());
 
         assertThat(outages()).hasSize(19);
         assertThat(sent).hasValue(1);
