@@ -80,7 +80,7 @@ final class FailoverNews {
                 case STARTING -> starting;
                 case OFF -> PASSING.contains(condition.cause()) && !vm.isKeptSaved() ? starting : down;
                 case PAUSED, SAVED, FAILED -> down;
-                case UNMONITORED -> unknown;
+                case UNMONITORED -> condition.cause() == Cause.WHEREABOUTS_UNKNOWN ? starting : unknown;
             };
             list.add(vm.id());
         }
