@@ -1,9 +1,12 @@
 package io.drover.api;
 
 import com.google.protobuf.Descriptors.EnumValueDescriptor;
+import com.google.protobuf.Descriptors.FieldDescriptor;
 import com.google.protobuf.Message;
 import io.drover.model.problem.ErrorKind;
 import io.drover.model.problem.RequestError;
+import io.drover.model.problem.RequestException;
+import io.drover.proto.v1.RequestContext;
 import io.grpc.ForwardingServerCallListener.SimpleForwardingServerCallListener;
 import io.grpc.Metadata;
 import io.grpc.ServerCall;
@@ -17,7 +20,8 @@ import java.util.stream.Stream;
 
 /**
  * Refuses an operator's change that has a field or value from a newer version. Ignoring an option could do what the
- * operator meant to prevent. Queries and the calls between agents stay lenient, so that versions can be mixed.
+ * operator meant to prevent. Also refuses an overlong reason, whichever service would log it.
+ * Queries and the calls between agents stay lenient, so that versions can be mixed.
  */
 public final class StrictRequests implements ServerInterceptor {
     @Override
@@ -28,19 +32,15 @@ public final class StrictRequests implements ServerInterceptor {
 
             @Override
             public void onMessage(Q request) {
-                Optional<String> unknown =
-                        isChange(request) ? unknownParts(request).findFirst() : Optional.empty();
-                if (unknown.isEmpty()) {
-                    super.onMessage(request);
+                try {
+                    check(request);
+                } catch (RequestException e) {
+                    isRefused = true;
+                    StatusRuntimeException refusal = ProblemTrailer.toStatus(e);
+                    call.close(refusal.getStatus(), Objects.requireNonNull(refusal.getTrailers()));
                     return;
                 }
-                isRefused = true;
-                StatusRuntimeException refusal = ProblemTrailer.toStatus(RequestError.of(
-                        ErrorKind.REFUSED,
-                        "nothing is changed",
-                        "the agent is too old to understand " + unknown.get(),
-                        "upgrade all nodes, or leave out the newer option"));
-                call.close(refusal.getStatus(), Objects.requireNonNull(refusal.getTrailers()));
+                super.onMessage(request);
             }
 
             @Override
@@ -52,9 +52,22 @@ public final class StrictRequests implements ServerInterceptor {
         };
     }
 
-    private static boolean isChange(Object request) {
-        return request instanceof Message message
-                && message.getDescriptorForType().findFieldByName("context") != null;
+    private static void check(Object request) {
+        if (!(request instanceof Message message)) {
+            return;
+        }
+        FieldDescriptor field = message.getDescriptorForType().findFieldByName("context");
+        if (field != null && message.getField(field) instanceof RequestContext context) {
+            var unused = RequestCodec.context(context);
+            Optional<String> unknown = unknownParts(request).findFirst();
+            if (unknown.isPresent()) {
+                throw new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
+                        "nothing is changed",
+                        "the agent is too old to understand " + unknown.get(),
+                        "upgrade all nodes, or leave out the newer option"));
+            }
+        }
     }
 
     private static Stream<String> unknownParts(Object value) {

@@ -3,10 +3,13 @@ package io.drover.api;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.UnknownFieldSet;
+import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
+import io.drover.proto.v1.CreateLoginLinkRequest;
 import io.drover.proto.v1.GetStatusRequest;
+import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.VmSpec;
 import io.grpc.ManagedChannel;
 import io.grpc.Server;
@@ -18,6 +21,8 @@ import java.net.InetSocketAddress;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class StrictRequestsTest {
     private static final UnknownFieldSet NEWER = UnknownFieldSet.newBuilder()
@@ -33,6 +38,7 @@ class StrictRequestsTest {
     void start() throws IOException {
         server = NettyServerBuilder.forAddress(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))
                 .addService(new ClusterServiceGrpc.ClusterServiceImplBase() {})
+                .addService(new AccessServiceGrpc.AccessServiceImplBase() {})
                 .intercept(new StrictRequests())
                 .build()
                 .start();
@@ -73,5 +79,16 @@ class StrictRequestsTest {
         GetStatusRequest query =
                 GetStatusRequest.newBuilder().setUnknownFields(NEWER).build();
         assertThatThrownBy(() -> stub.getStatus(query)).hasMessageContaining("UNIMPLEMENTED");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2000, UNIMPLEMENTED", "2001, at most 2000"})
+    void aReasonIsLimitedAlsoWhereNoCoordinatorReadsIt(int length, String answer) {
+        CreateLoginLinkRequest request = CreateLoginLinkRequest.newBuilder()
+                .setContext(RequestContext.newBuilder().setReason("x".repeat(length)))
+                .build();
+
+        assertThatThrownBy(() -> AccessServiceGrpc.newBlockingStub(channel).createLoginLink(request))
+                .hasMessageContaining(answer);
     }
 }

@@ -159,7 +159,7 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
         });
     }
 
-    /** Returns the effects. The lock-outs have none that this host knows of. */
+    /** Returns the effects. A lock-out also ends the links that only other hosts know of. */
     private List<String> revoke(RequestContext context, List<Line> lines, List<Line> lockOuts) throws IOException {
         List<String> effects = lines.stream()
                 .map(line -> line.loginRole().isPresent()
@@ -167,6 +167,10 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
                         : describe(line) + " is revoked")
                 .distinct()
                 .collect(Collectors.toCollection(ArrayList::new));
+        if (lines.isEmpty()) {
+            lockOuts.forEach(line ->
+                    effects.add(line.name() + " is not logged in; any unopened links in that name are withdrawn"));
+        }
         if (!context.getDryRun()) {
             certificates.merge(Stream.concat(lines.stream().map(Line::revoked), lockOuts.stream())
                     .toList());
@@ -213,18 +217,11 @@ public final class AccessServer extends AccessServiceGrpc.AccessServiceImplBase 
             List<Line> lines = logins.all().stream()
                     .filter(line -> line.name().equalsIgnoreCase(request.getName()))
                     .toList();
-            if (lines.isEmpty()) {
-                throw new RequestException(RequestError.of(
-                        ErrorKind.USAGE,
-                        "nobody is logged out",
-                        "'" + request.getName() + "' is not logged in",
-                        "drover page logins"));
-            }
+            String name = lines.isEmpty()
+                    ? Person.checkedName(request.getName())
+                    : lines.get(0).name();
             return EndLoginsResponse.newBuilder()
-                    .addAllEffects(revoke(
-                            request.getContext(),
-                            lines,
-                            List.of(Line.lockingOut(lines.get(0).name(), logins.now()))))
+                    .addAllEffects(revoke(request.getContext(), lines, List.of(Line.lockingOut(name, logins.now()))))
                     .build();
         });
     }

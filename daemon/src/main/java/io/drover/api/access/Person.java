@@ -17,10 +17,15 @@ public record Person(String name, AccessRole role) {
                 .filter(found -> found != AccessRole.AGENT)
                 .orElseThrow(() -> new IllegalArgumentException(
                         "role '" + role + "' (expected: viewer, operator or administrator)"));
+        return new Person(checkedName(name), known);
+    }
+
+    /** Returns the name, or throws {@link IllegalArgumentException} if no link or certificate can have it. */
+    static String checkedName(String name) {
         if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "the name is not valid (expected: up to 64 letters, digits, spaces or ._@'\\-)");
         }
-        return new Person(name, known);
+        return name;
     }
 }

@@ -109,9 +109,12 @@ public final class PageCommand extends BaseCommand.Client {
     /** {@code drover page logout}. */
     @Command(
             name = "logout",
-            description = "Logs a user out of the web UI. This takes effect on all hosts within seconds.")
+            description = "Logs a user out of the web UI, and withdraws their unopened links."
+                    + " This takes effect on all hosts within seconds.")
     static final class LogOut extends WriteCommand {
-        @Parameters(paramLabel = "NAME", description = "The user, as listed by 'drover page logins'.")
+        @Parameters(
+                paramLabel = "NAME",
+                description = "The user, as listed by 'drover page logins' or as named in a link.")
         private String name = "";
 
         @Override

@@ -209,4 +209,18 @@ class RevokedLoginsTest {
 
         assertThat(one.logins.find("abc")).contains(new Person("anna", AccessRole.VIEWER));
     }
+
+    @Test
+    void aLogoutWithdrawsTheLinksOfSomebodyWhoIsNotLoggedIn() throws IOException {
+        CertifiedKey root = issued("root");
+        String here = one.link(root, "carl");
+        String there = two.link(root, "carl");
+
+        one.logOut("Carl");
+        two.hears(one);
+
+        assertThatThrownBy(() -> one.logIn(here)).hasMessageContaining("you are not logged in");
+        assertThatThrownBy(() -> two.logIn(there)).hasMessageContaining("you are not logged in");
+        assertThat(two.logins.find(two.logIn(two.link(root, "carl")))).isPresent();
+    }
 }
