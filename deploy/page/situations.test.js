@@ -1,5 +1,6 @@
 // What an administrator sees in everyday situations, with a mixed estate on emulated Hyper-V hosts. The tests run in order.
 import assert from "node:assert/strict";
+import { readFileSync } from "node:fs";
 import { after, before, test } from "node:test";
 import {
   LAPTOP,
@@ -88,6 +89,27 @@ test("on a quiet day, it counts the VMs that are not highly available and warns 
     vms.map((vm) => vm.name).filter((name) => name.startsWith("web")),
     ["web1", "web2", "web10"],
   );
+});
+
+test("a VM's page offers its console on its current host, and resumes it after a pause in Hyper-V", async () => {
+  await open("VMs");
+  await open("web1");
+  for (const node of ["node3", "node2"]) {
+    await drover("vm", "migrate", "web1", "--to", node, "--wait", "--yes");
+    await shows("[aria-labelledby=console]", `administrator of ${node}`);
+  }
+  const { hypervisorId } = (await drover("status")).vms.find((vm) => vm.name === "web1").spec;
+  await shows("code", `vmconnect 127.0.0.1 -G ${hypervisorId}`);
+  const [file] = await Promise.all([page.waitForEvent("download"), button("Download .rdp file").click()]);
+  assert.equal(file.suggestedFilename(), "web1.rdp");
+  const settings = readFileSync(await file.path(), "utf8").split("\r\n");
+  assert.deepEqual(settings.slice(0, 3), ["full address:s:127.0.0.1", "server port:i:2179", `pcb:s:${hypervisorId}`]);
+  for (const screen of [PHONE, LAPTOP]) assert.deepEqual(await flawsOn(screen, "light", "console"), []);
+
+  await emulate("vm/state", { vm: "web1", to: "paused" });
+  await button("Start web1").click();
+  await confirm("Start");
+  await shows("main .title .badge", "running");
 });
 
 test("a failed drain and a hardware fault are one line each, with the button that helps", async () => {

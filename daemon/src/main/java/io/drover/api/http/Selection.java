@@ -72,6 +72,10 @@ record Selection(String view, String filter, String sort, int page) {
             whole.getVmsList().stream()
                     .filter(vm -> vm.getName().equalsIgnoreCase(filter))
                     .forEach(shown::addVms);
+            List<String> hosts = shown.getVmsList().stream().map(VmHosts::of).toList();
+            whole.getNodesList().stream()
+                    .filter(node -> hosts.contains(node.getName()))
+                    .forEach(shown::addNodes);
         } else if (view.equals("vms") || view.equals("host")) {
             boolean isOfHost = view.equals("host");
             whole.getNodesList().stream()

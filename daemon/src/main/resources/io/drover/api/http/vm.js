@@ -17,6 +17,7 @@ import {
   words,
 } from "./format.js";
 import { load } from "./live.js";
+import { save } from "./save.js";
 import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
 import { eventTable } from "./timeline.js";
@@ -25,6 +26,7 @@ import * as actions from "./actions.js";
 
 const HOSTS_LISTED = 50;
 const EVENTS_LISTED = 30;
+const GUID = /^[0-9a-f]{8}(-[0-9a-f]{4}){3}-[0-9a-f]{12}$/i;
 
 const lines = (texts) => texts.length > 0 && texts.map((text) => html`<div>${text}</div>`);
 
@@ -67,7 +69,7 @@ const buttons = ({ vm, candidates, settings }) => [
         candidates.filter((each) => each.possible && each.node !== vm.node).map((each) => each.node),
       )
     : nothing,
-  vm.desired === "Off" || vm.state === "Failed" || vm.state === "Off" ? actions.start([vm]) : nothing,
+  vm.desired === "Off" || ["Failed", "Off", "Paused", "Saved"].includes(vm.state) ? actions.start([vm]) : nothing,
   vm.desired === "Running" && vm.node ? actions.restart([vm]) : nothing,
   vm.desired === "Running" ? actions.stop([vm]) : nothing,
   actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
@@ -98,9 +100,25 @@ function replication(status) {
   ]);
 }
 
+/** Only Hyper-V knows a VM by a GUID. Unlike a name, that needs no quoting in any shell. */
+function vmConsole({ name, spec: { hypervisorId } }, host) {
+  const address = /^([\w.-]+|\[[0-9a-f:.]+\]):\d+$/i.exec(host?.grpcAddress ?? "")?.[1];
+  if (!address || !GUID.test(hypervisorId)) return nothing;
+  const settings = [`full address:s:${address}`, "server port:i:2179", `pcb:s:${hypervisorId}`, "negotiate security layer:i:0", ""];
+  const download = () => save(`${name}.rdp`, "application/x-rdp", settings.join("\r\n"));
+  return section(
+    "console",
+    "Console",
+    html`<button @click=${download}>Download .rdp file</button>`,
+    html`<p>Connect as a Hyper-V administrator of ${host.name}, with the file or this command:</p>
+      <p><code>vmconnect ${address} -G ${hypervisorId}</code></p>`,
+  );
+}
+
 export const vm = (snapshot, { name = "" }) =>
   whenLoaded(load("ExplainVm", { vm: name }), (explained) => {
     const { vm } = explained;
+    const host = snapshot.status.nodes.find((node) => node.name === (vm.node || vm.registeredNode));
     const events = load("ListEvents", { vm: vm.name, limit: 500 });
     return html`
       <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${buttons(explained)}</div></div>
@@ -114,6 +132,8 @@ export const vm = (snapshot, { name = "" }) =>
             whenLoaded(events, ({ events }) => eventTable(events.slice(-EVENTS_LISTED))),
           )}
         </div>
-        <div class="side">${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0]?.failover)}</div>
+        <div class="side">
+          ${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0]?.failover)} ${vmConsole(vm, host)}
+        </div>
       </div>`;
   });
