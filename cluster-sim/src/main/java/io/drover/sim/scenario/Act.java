@@ -204,6 +204,9 @@ public sealed interface Act {
     /** Somebody gives a VM a disk of its host, or takes that away. */
     record PassThrough(VmId vm, boolean isAttached) implements Outside {}
 
+    /** Somebody gives a VM a device of its host (DDA), with which it cannot be saved. */
+    record AssignDevice(VmId vm) implements Outside {}
+
     /** Somebody gives a VM another name in its hypervisor. */
     record Rename(VmId vm) implements Outside {}
 

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.requests.AskedVm;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.RequestException;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.AddVmRequest;
 import io.drover.proto.v1.RequestContext;
@@ -153,6 +154,8 @@ public final class Stage {
             outsider.runCopy(act.vm(), run.node(), run.isOn());
         } else if (act instanceof Act.PassThrough disk) {
             outsider.passThrough(act.vm(), disk.isAttached());
+        } else if (act instanceof Act.AssignDevice) {
+            outsider.attach(act.vm(), MobilityLimit.ASSIGNED_DEVICE);
         } else if (act instanceof Act.Rename) {
             outsider.rename(act.vm());
         } else if (act instanceof Act.NameAlike) {

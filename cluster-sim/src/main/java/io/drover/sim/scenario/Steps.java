@@ -174,6 +174,7 @@ final class Steps {
         add("bystander", Act.Bystander.class, node);
         add("otherMoves", Act.OtherMoves.class, node, time("for"));
         add("passThrough", Act.PassThrough.class, vm, Field.required("attached", ValueKind.TRUTH));
+        add("assignDevice", Act.AssignDevice.class, vm);
     }
 
     private void commandsAboutNodes() {

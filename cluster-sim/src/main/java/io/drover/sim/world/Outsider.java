@@ -3,9 +3,11 @@ package io.drover.sim.world;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.sim.kernel.Dice;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -26,7 +28,7 @@ public final class Outsider {
     private final Dice dice;
 
     /** The host whose disk a VM has been given. */
-    private final Map<VmId, NodeId> devices = new HashMap<>();
+    private final Map<VmId, Device> devices = new HashMap<>();
 
     private final Set<VmId> renamed = new HashSet<>();
 
@@ -166,14 +168,22 @@ public final class Outsider {
     /** Gives a VM a disk of its host, or takes that away. */
     public void passThrough(VmId vm, boolean isAttached) {
         if (isAttached) {
-            withIdleGuest(vm, (host, guest) -> devices.put(vm, host.self));
+            attach(vm, MobilityLimit.PASS_THROUGH_DISK);
         } else {
             devices.remove(vm);
         }
     }
 
-    boolean hasDevice(VmId vm) {
-        return devices.containsKey(vm);
+    private record Device(NodeId host, MobilityLimit kind) {}
+
+    /** Gives a VM a disk or a device of its host, in place of any that it has. */
+    public void attach(VmId vm, MobilityLimit kind) {
+        withIdleGuest(vm, (host, guest) -> devices.put(vm, new Device(host.self, kind)));
+    }
+
+    List<MobilityLimit> mobilityLimits(VmId vm) {
+        Device device = devices.get(vm);
+        return device == null ? List.of() : List.of(device.kind());
     }
 
     /** Registers a replica or a restored backup of a VM on a host that does not have the VM. It stays off. */
@@ -217,6 +227,7 @@ public final class Outsider {
             return Optional.of(host.self + " has a copy of VM '" + vm + "'");
         }
         return Optional.ofNullable(devices.get(vm))
+                .map(Device::host)
                 .filter(owner -> !owner.equals(host.self))
                 .map(owner -> "VM '" + vm + "' has a disk of " + owner);
     }

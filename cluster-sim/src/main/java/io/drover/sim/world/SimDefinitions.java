@@ -8,7 +8,6 @@ import io.drover.model.report.Survey;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
-import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
@@ -97,8 +96,6 @@ public final class SimDefinitions {
     }
 
     private VmTraits traits(VmId vm) {
-        List<MobilityLimit> mobilityLimits =
-                host.world.outsider().hasDevice(vm) ? List.of(MobilityLimit.PASS_THROUGH_DISK) : List.of();
-        return new VmTraits(host.self.value(), 0, mobilityLimits, List.of(), 0);
+        return new VmTraits(host.self.value(), 0, host.world.outsider().mobilityLimits(vm), List.of(), 0);
     }
 }

@@ -29,6 +29,7 @@ import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
 import io.drover.proto.v1.Purpose;
 import io.drover.proto.v1.QuorumStatus;
+import io.drover.proto.v1.Tie;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.VoterStatus;
 import java.util.List;
@@ -165,6 +166,7 @@ public final class ClusterSnapshots {
                 vm.getCare() == Care.CARE_WATCHED ? given(vm.getNode()).map(NodeId::new) : Optional.empty(),
                 !isPinned && vm.getObstacle().isEmpty(),
                 isPinned,
+                !vm.getSpec().getTraits().getTiesList().contains(Tie.TIE_ASSIGNED_DEVICE),
                 withoutRoom.contains(vm.getName()) && !hasOneOwner ? Cause.NO_CAPACITY : cause);
     }
 

@@ -140,5 +140,11 @@ public sealed interface ClusterSnapshot {
      * @param isMobile whether nothing about the VM itself keeps it on its host
      * @param isPinned whether its settings rule out every live migration
      */
-    record Vm(String name, Optional<NodeId> watchedOn, boolean isMobile, boolean isPinned, Cause cause) {}
+    record Vm(
+            String name,
+            Optional<NodeId> watchedOn,
+            boolean isMobile,
+            boolean isPinned,
+            boolean isSavable,
+            Cause cause) {}
 }

@@ -120,6 +120,10 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
                     && cluster.vms().stream()
                             .anyMatch(vm -> vm.isPinned() && vm.name().equals(staying.vm()))) {
                 return Optional.of(text + "; see --immovable");
+            } else if (policy.immovable() == Immovable.SAVE
+                    && cluster.vms().stream()
+                            .anyMatch(vm -> !vm.isSavable() && vm.name().equals(staying.vm()))) {
+                return Optional.of(text + "; it cannot be saved, so use --immovable shut-down");
             }
         }
         return Optional.empty();

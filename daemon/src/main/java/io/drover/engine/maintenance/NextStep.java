@@ -180,7 +180,8 @@ public final class NextStep {
         if (facts.result() instanceof StepResult.Tried dryRun) {
             return checks().lackOfRoom(dryRun)
                     .map(this::giveWay)
-                    .or(() -> checks().futility(dryRun, terms.policy()).map(this::notDrained));
+                    .or(() -> checks().futility(dryRun, terms.policyBefore(MaintenanceTask.COMMAND))
+                            .map(this::notDrained));
         } else if (run.last() instanceof TryDrain && facts.result() instanceof StepResult.Failed failed) {
             return Optional.of(giveWay(
                     new Holdup(failed instanceof StepResult.Refused ? Kind.CAPACITY : Kind.COORDINATOR, failed.why())));

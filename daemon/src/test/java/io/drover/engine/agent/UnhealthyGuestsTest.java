@@ -13,6 +13,8 @@ import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class UnhealthyGuestsTest extends NodeCoreFixture {
     private void isFound(GuestState state, Vitals vitals) {
@@ -176,6 +178,20 @@ class UnhealthyGuestsTest extends NodeCoreFixture {
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
 
         isFound(GuestState.PAUSED, Vitals.UNKNOWN);
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"RUNNING", "PAUSED"})
+    void anOrderToResumeDoesNothingWithoutTheLease(GuestState before) {
+        isRunningHere();
+        isFound(before, Vitals.UNKNOWN);
+        world.become(LeaseState.ENDING);
+        world.settle();
+
+        world.give(new NodeEvent.ToBeResumed(List.of(VM)));
+        world.settle();
+
         assertThat(world.guest(VM)).contains(GuestState.PAUSED);
     }
 }

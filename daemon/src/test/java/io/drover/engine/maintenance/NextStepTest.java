@@ -237,8 +237,8 @@ class NextStepTest {
     @Test
     void whileAHostIsMissingOnlyAVmThatCouldMoveHoldsTheRunUp() {
         others.add(other(new NodeId("hv4"), NodeState.DOWN));
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, Cause.NONE));
-        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, true, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("dongle", Optional.empty(), false, true, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
         assertThat(poll()).isInstanceOf(TryDrain.class);
@@ -248,14 +248,14 @@ class NextStepTest {
     @Test
     void aVmThatCannotLeaveDuringAStorageOutageIsWaitedFor() {
         withoutStorage = Set.of(HV2, HV3);
-        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("web", Optional.empty(), true, false, true, Cause.NONE));
         assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("web"))).isEqualTo(new Wait());
     }
 
     @Test
     void nothingMovesIfAWatchedVmWouldStay() {
-        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, Cause.NONE));
+        vms.add(new ClusterSnapshot.Vm("lab", Optional.of(HV1), true, false, true, Cause.NONE));
         assertThat(takeUp(Stage.DRAINING, Reboots.NEVER)).isInstanceOf(TryDrain.class);
         assertThat(after(stays("lab"))).isEqualTo(FAILED);
     }
