@@ -16,9 +16,8 @@ method, arguments), the returned instances (name, type and value of each propert
 duration and any error identifiers. Records do not depend on the Windows language: enumerations are recorded by name and
 errors by identifier, never by message.
 
-Host, domain and user names, serial numbers, account SIDs and addresses are replaced with consistent placeholders.
-Passwords and keys are never queried. Review the file before sharing it: it keeps VM, switch and folder names, and host
-names that appear only in free text from Windows.
+The records keep numbers, times, GUIDs and the terms of Windows. Names, paths, addresses, notes and all other text are
+replaced with consistent placeholders. Passwords and keys are never queried. Review the file before sharing it.
 
 .PARAMETER OutputFolder
 Folder for the records, created if missing. Records are appended; -SelfTest replaces them.
@@ -103,6 +102,7 @@ $deadline = [timespan]::FromMinutes(5)
 
 # These files share this script's scope, including its parameters.
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Delegation.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Fields.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Placeholders.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Records.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Cim.ps1')
@@ -126,7 +126,7 @@ $runs = [ordered] @{
 function Invoke-HostTest {
     param([string[]] $Letters)
 
-    Initialize-Placeholder
+    Get-Placeholder -Kind 'host' -Text $env:COMPUTERNAME | Out-Null
     $failed = @()
     foreach ($letter in $runs.Keys) {
         if ($letter -notin $Letters) {

@@ -535,7 +535,8 @@ Test-Case 'the host test only reads, and records no names' {
     Assert-Equal ($records.test | Get-Unique) 'A; B; C; D; E; F; G; H; I; J'
     Assert-Equal ($records | Where-Object error | ForEach-Object { "$($_.request.wql)" }) 'SELECT * FROM Msvm_NoSuchClass; SELECT * FROM Msvm_NoSuchClass'
     Assert-Like ($records.request.kind.IndexOf('program') | ForEach-Object { $records[$_].output }) '*; exitCode=0'
-    Assert-Equal ((Get-Content "$env:STAND_IN/records/records.jsonl") -match '\b(hv1|hv2|corp|example|alice|bob|10\.20)\b') ''
+    Assert-Equal ((Get-Content "$env:STAND_IN/records/records.jsonl") -match '\b(hv1|hv2|corp|example|alice|bob|10\.20\.0|vm1|marker)\b') ''
+    Assert-Like $records.xml '*>host-1<*>D:\*.vhdx<*>4242<*(0x80070005)*'
 }
 
 Test-Case 'with -WhatIf it changes nothing, and still records what it reads' {

@@ -470,7 +470,7 @@ function Get-CimInstance {
             Get-Service -Name $Filter.Split("'")[1] -ErrorAction SilentlyContinue |
                 ForEach-Object { @{ State = $_.Status; ExitCode = $machine.Services['drover-agent'].ExitCode; StartName = $machine.Logon ? $machine.Logon.StartName : 'LocalSystem' } }
         }
-        "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob' } }
+        "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob'; Notes = @('marker'); Novel = 'marker' } }
         'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }
         'Msvm_ConcreteJob' { $machine.IsBusy = $false; @{ JobState = 7; PercentComplete = 100 } }
         'Msvm_NoSuchClass' { throw 'The class is not valid.' }
@@ -534,5 +534,7 @@ function Get-WSManInstance {
         [Parameter(Mandatory, ParameterSetName = 'Enumerate')] [switch] $Enumerate,
         [Parameter(ParameterSetName = 'Enumerate')] [string] $Filter,
         [Parameter(ParameterSetName = 'Enumerate')] [ValidateSet('object', 'epr', 'objectandepr')] [string] $ReturnType)
-    ([xml] '<p:System xmlns:p="urn:p"><p:Name>HV1</p:Name><p:Owner>CORP\bob</p:Owner></p:System>').DocumentElement
+    ([xml] ('<p:System xmlns:p="urn:p" Machine="marker"><p:Name>HV1</p:Name><p:Owner>CORP\bob</p:Owner><p:Notes>marker</p:Notes>' +
+        '<p:Path>D:\marker.vhdx</p:Path><p:ProcessID>4242</p:ProcessID><p:Errors>&lt;INSTANCE>&lt;PROPERTY NAME="Message">' +
+        '&lt;VALUE>marker (0x80070005)&lt;/VALUE>&lt;/PROPERTY>&lt;/INSTANCE></p:Errors></p:System>')).DocumentElement
 }

@@ -3,7 +3,7 @@
 function Invoke-Query {
     param([string] $Query, [string] $From = $namespace)
 
-    Invoke-Recorded -Request ([ordered] @{ kind = 'enumerate'; namespace = $From; wql = (Protect-Text -Text $Query) }) -Action {
+    Invoke-Recorded -Request ([ordered] @{ kind = 'enumerate'; namespace = $From; wql = (Protect-Value -Field 'Filter' -Text $Query) }) -Action {
         Get-CimInstance -Namespace $From -Query $Query
     }
 }
@@ -18,7 +18,7 @@ function Invoke-Method {
         class     = $Instance.CimSystemProperties.ClassName
         method    = $Method
         arguments = @($Arguments.Keys | Sort-Object | ForEach-Object {
-                [ordered] @{ name = $_; value = ConvertTo-Value -Value $Arguments[$_] }
+                [ordered] @{ name = $_; value = ConvertTo-Value -Field $_ -Value $Arguments[$_] }
             })
     }
     $call = @{ InputObject = $Instance; MethodName = $Method; Arguments = $Arguments }

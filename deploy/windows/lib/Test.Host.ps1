@@ -22,7 +22,7 @@ function Test-Environment {
     } | Out-Null
     Invoke-Cmdlet -Name 'delegation' -Action {
         $found = Find-ComputerAccount -Filter "sAMAccountName=$env:COMPUTERNAME`$"
-        $found.Properties['msds-allowedtodelegateto']
+        $found.Properties['msds-allowedtodelegateto'] | ForEach-Object { Protect-Text -Text $_ }
         "TrustedToAuthForDelegation=$(Test-ProtocolTransition -Account $found)"
     } | Out-Null
 }
@@ -30,7 +30,7 @@ function Test-Environment {
 # B: which authentication methods accept the current account. Run the script once for each kind of account.
 function Test-Authentication {
     $identity = [System.Security.Principal.WindowsIdentity]::GetCurrent()
-    Invoke-Cmdlet -Name 'identity' -Action { "$($identity.Name) $($identity.AuthenticationType) system=$($identity.IsSystem)" } | Out-Null
+    Invoke-Cmdlet -Name 'identity' -Action { "$(Protect-Text -Text $identity.Name) $($identity.AuthenticationType) system=$($identity.IsSystem)" } | Out-Null
     $target = if ($OtherHost) { $OtherHost } else { [System.Net.Dns]::GetHostEntry('').HostName }
     $ways = @(
         @{ ComputerName = $target; Authentication = 'Kerberos'; UseSSL = $true; Port = 5986 }

@@ -1,87 +1,81 @@
-# Part of Test-DroverHost.ps1: anonymises recorded text.
-
-# Properties that identify a site, with their placeholder kind. $ownValue matches them in WinRM's XML.
-$ownProperties = @{
-    UserName              = 'user'
-    Owner                 = 'user'
-    PrimaryOwnerName      = 'user'
-    RegisteredUser        = 'user'
-    Organization          = 'organization'
-    CSName                = 'host'
-    DNSHostName           = 'host'
-    DestinationHost       = 'host'
-    SerialNumber          = 'serial'
-    BIOSSerialNumber      = 'serial'
-    ChassisSerialNumber   = 'serial'
-    BaseBoardSerialNumber = 'serial'
-}
-$ownValue = "(<(?:\w+:)?($($ownProperties.Keys -join '|'))(?:\s[^<>]*)?>)([^<>]+)(?=</)"
+# Part of Test-DroverHost.ps1: replaces all recorded text that Test.Fields.ps1 does not allow.
 
 function Get-Placeholder {
     param([string] $Kind, [string] $Text)
 
-    $key = $Text.ToLowerInvariant()
+    $key = "=$($Text.ToLowerInvariant())" # A bare word, such as Count, would hide the table's own property.
     if (-not $state.Placeholders.ContainsKey($key)) {
-        $number = 1 + @($state.Placeholders.Values | Where-Object { $_ -like "$Kind-*" }).Count
-        $state.Placeholders[$key] = "$Kind-$number"
+        $state.Placeholders[$key] = "$Kind-$($state.Placeholders.Count + 1)"
     }
     $state.Placeholders[$key]
 }
 
-function Initialize-Placeholder {
-    $system = Get-CimInstance -ClassName 'Win32_ComputerSystem'
-    $names = @(
-        , @('host', $OtherHost)
-        , @('host', "$($system.DNSHostName).$($system.Domain)")
-        , @('host', ($OtherHost -split '\.')[0])
-        , @('host', $env:COMPUTERNAME)
-        , @('domain', $system.Domain)
-        , @('domain', $env:USERDOMAIN)
-        , @('user', $env:USERNAME)
-    )
-    foreach ($pair in $names) {
-        if ($pair[1]) {
-            Get-Placeholder -Kind $pair[0] -Text $pair[1] | Out-Null
-        }
-    }
-    # Longest first, because a host's full name contains its short name.
-    $state.Known = @($state.Placeholders.Keys | Sort-Object -Property 'Length' -Descending)
-}
-
-# Replaces a whole property value that names a user, host or machine; an account's domain and user are replaced
-# separately. Other occurrences stay, because an organisation's name may match unrelated text in a record.
-function Get-ValuePlaceholder {
-    param([string] $Kind, [string] $Text)
-
-    if ($Text -match '^(?:NT AUTHORITY|NT VIRTUAL MACHINE|BUILTIN)\\') {
-        return $Text
-    }
-    if ($Kind -eq 'user' -and $Text -match '^([^\\]+)\\([^\\]+)$') {
-        return "$(Get-Placeholder -Kind 'domain' -Text $Matches[1])\$(Get-Placeholder -Kind 'user' -Text $Matches[2])"
-    }
-    Get-Placeholder -Kind $Kind -Text $Text
-}
-
+# Replaces each word of a name or a path, so that references between objects still match.
 function Protect-Text {
     param([AllowEmptyString()] [string] $Text)
 
-    $result = [regex]::Replace($Text, $ownValue, {
+    [regex]::Replace($Text, $recordedPatterns.word, {
             param($match)
-            $match.Groups[1].Value + (Get-ValuePlaceholder -Kind $ownProperties[$match.Groups[2].Value] -Text $match.Groups[3].Value)
+            $word = $match.Value
+            if ($match.Groups[1].Success -or $word -match "^(?:$($recordedPatterns.shortWord))`$" -or $word -in $recordedFields.words) {
+                return $word
+            }
+            Get-Placeholder -Kind 'name' -Text $word
         })
-    foreach ($name in $state.Known) {
-        $pattern = '(?i)(?<![A-Za-z0-9])' + [regex]::Escape($name) + '(?![A-Za-z0-9])'
-        $result = [regex]::Replace($result, $pattern, $state.Placeholders[$name])
+}
+
+function Protect-Value {
+    param([string] $Field, [AllowEmptyString()] [string] $Text)
+
+    if (-not $Text.Trim() -or $recordedFields.system -ccontains $Field) {
+        return $Text
     }
-    $kinds = [ordered] @{
-        # setspn prints the domain in parts, as DC=corp,DC=example.
-        domain     = '(?<=\bDC=)(?!domain-\d)[\w-]+'
-        sid        = 'S-1-5-21-\d+-\d+-\d+-\d+'
-        address    = '(?<![\d.])\d{1,3}\.\d{1,3}\.\d{1,3}\.\d{1,3}(?![\d.])'
-        thumbprint = '(?<![0-9A-Fa-f])(?:[0-9A-Fa-f]{40})(?![0-9A-Fa-f])'
+    if ($Field -in $recordedFields.name) {
+        return Protect-Text -Text $Text
     }
-    foreach ($kind in $kinds.Keys) {
-        $result = [regex]::Replace($result, $kinds[$kind], { param($match) Get-Placeholder -Kind $kind -Text $match.Value })
+    if ($Field -in $recordedFields.query) {
+        return [regex]::Replace($Text, $recordedPatterns.literal, { param($match) Protect-Text -Text $match.Value })
     }
-    $result
+    if ($Field -in $recordedFields.bytes) {
+        return $(if ($Text -match '^\d{1,3}$') { '0' } else { 'AAAA' })
+    }
+    if ($Field -in $recordedFields.instance) {
+        $instance = $Text -as [xml]
+        if ($null -ne $instance) {
+            return Protect-Xml -Node $instance
+        }
+    } elseif ($Field -notin $recordedFields.text -and $Text -match "^(?:$($recordedPatterns.notText))`$") {
+        return $Text
+    }
+    Get-Placeholder -Kind 'text' -Text $Text
+}
+
+# Calls the accessors, because PowerShell lets a child element hide a property of the same name.
+function Protect-Xml {
+    param($Node)
+
+    $copy = [xml] $Node.get_OuterXml()
+    foreach ($text in @($copy.SelectNodes('//text()'))) {
+        $element = $text.get_ParentNode()
+        while ($element.get_LocalName() -cmatch "^(?:$($recordedPatterns.wrapper))`$") {
+            $element = $element.get_ParentNode()
+        }
+        $named = $element.SelectSingleNode('@Name | @NAME')
+        $field = if ($null -ne $named) { $named.get_Value() } else { $element.get_LocalName() }
+        $text.set_Value((Protect-Value -Field $field -Text $text.get_Value()))
+    }
+    foreach ($attribute in @($copy.SelectNodes('//@*'))) {
+        if ($attribute.get_LocalName() -notin $recordedFields.attributes) {
+            $attribute.set_Value((Protect-Value -Field $attribute.get_LocalName() -Text $attribute.get_Value()))
+        }
+    }
+    $copy.get_OuterXml()
+}
+
+# Of a program's output, keeps winrm's headings, the names of its settings, and their numbers.
+function Protect-Line {
+    param([AllowEmptyString()] [string] $Text)
+
+    $kept = [regex]::Match($Text, '^\s*(?:(?:Config|Client|Service|Auth|DefaultPorts|Winrs|Listener)$|\w+ = (?:\d+(?!\S))?)').Value
+    $kept + (Protect-Text -Text $Text.Substring($kept.Length))
 }

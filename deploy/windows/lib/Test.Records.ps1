@@ -1,7 +1,7 @@
 # Part of Test-DroverHost.ps1: writes requests and their results to records.jsonl.
 
 function ConvertTo-Value {
-    param($Value)
+    param([string] $Field, $Value)
 
     if ($null -eq $Value) {
         return $null
@@ -18,16 +18,19 @@ function ConvertTo-Value {
     if ($Value -is [enum]) {
         return $Value.ToString()
     }
+    if ($Value -is [byte[]]) {
+        return , [byte[]]::new($Value.Length)
+    }
     if ($Value -is [array]) {
         $list = @(foreach ($item in $Value) {
-                ConvertTo-Value -Value $item
+                ConvertTo-Value -Field $Field -Value $item
             })
         return , $list
     }
     if ($Value -is [bool] -or $Value -is [System.ValueType]) {
         return $Value
     }
-    Protect-Text -Text ([string] $Value)
+    Protect-Value -Field $Field -Text ([string] $Value)
 }
 
 function ConvertTo-Record {
@@ -37,11 +40,7 @@ function ConvertTo-Record {
             [ordered] @{
                 name  = $property.Name
                 type  = $property.CimType.ToString()
-                value = if ($ownProperties.ContainsKey($property.Name) -and $property.Value) {
-                    Get-ValuePlaceholder -Kind $ownProperties[$property.Name] -Text $property.Value
-                } else {
-                    ConvertTo-Value -Value $property.Value
-                }
+                value = ConvertTo-Value -Field $property.Name -Value $property.Value
             }
         })
     [ordered] @{ class = $Instance.CimSystemProperties.ClassName; properties = $properties }
@@ -67,6 +66,7 @@ function Write-Record {
 }
 
 # Runs an action and records its result or error. Returns the result, or nothing on failure.
+# An action that composes strings must anonymise the names in them.
 function Invoke-Recorded {
     param([System.Collections.IDictionary] $Request, [scriptblock] $Action)
 
@@ -81,16 +81,16 @@ function Invoke-Recorded {
         $cim = @($answer | Where-Object { $_ -is [Microsoft.Management.Infrastructure.CimInstance] })
         $xml = @($answer | Where-Object { $_ -is [System.Xml.XmlNode] })
         if ($xml.Count -gt 0) {
-            $record.xml = @($xml | ForEach-Object { Protect-Text -Text $_.OuterXml })
+            $record.xml = @($xml | ForEach-Object { Protect-Xml -Node $_ })
         } elseif ($Request.kind -eq 'invoke' -and $answer.Count -eq 1) {
             $record.returnValue = $answer[0].ReturnValue
             $record.output = @(foreach ($property in $answer[0].PSObject.Properties) {
-                    [ordered] @{ name = $property.Name; value = ConvertTo-Value -Value $property.Value }
+                    [ordered] @{ name = $property.Name; value = ConvertTo-Value -Field $property.Name -Value $property.Value }
                 })
         } elseif ($cim.Count -eq $answer.Count) {
             $record.instances = @($cim | ForEach-Object { ConvertTo-Record -Instance $_ })
         } else {
-            $record.output = @($answer | ForEach-Object { ConvertTo-Value -Value $_ })
+            $record.output = @($answer | ForEach-Object { if ($_ -is [string]) { [string] $_ } else { ConvertTo-Value -Value $_ } })
         }
     } catch {
         $record.durationMs = [math]::Round($watch.Elapsed.TotalMilliseconds, 1)
@@ -111,7 +111,7 @@ function Invoke-Program {
 
     $request = [ordered] @{ kind = 'program'; name = $Name; arguments = @($ArgumentList | ForEach-Object { Protect-Text -Text $_ }) }
     Invoke-Recorded -Request $request -Action {
-        & $Name @ArgumentList | ForEach-Object { "$_" }
+        & $Name @ArgumentList | ForEach-Object { Protect-Line -Text "$_" }
         "exitCode=$LASTEXITCODE"
     } | Out-Null
 }

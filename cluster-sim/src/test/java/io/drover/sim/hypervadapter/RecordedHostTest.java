@@ -54,20 +54,32 @@ class RecordedHostTest {
         try (RecordedHost recorded = new RecordedHost(folder.resolve("records.jsonl"))) {
             HypervisorConfig.Hyperv replayed = config.at(recorded.endpoint());
             try (HypervHypervisor host = HypervHypervisor.of(replayed)) {
-                assertThat(host.guests().toString())
-                        .as("the name of the file server is replaced too")
-                        .isEqualTo(guests.toString().replace("\\\\fs\\", "\\\\host-2\\"));
+                assertThat(host.guests())
+                        .map(RecordedHostTest::withoutNames)
+                        .containsExactlyInAnyOrderElementsOf(guests.stream()
+                                .map(RecordedHostTest::withoutNames)
+                                .toList());
                 assertThat(guests).hasSize(3);
-                assertThat(host.facts()).isEqualTo(facts);
+                assertThat(host.facts())
+                        .usingRecursiveComparison()
+                        .ignoringFields("networks")
+                        .isEqualTo(facts);
+                assertThat(host.facts().networks()).hasSameSizeAs(facts.networks());
             }
             try (HostAdministration host = HostAdministration.of(replayed)) {
                 assertThat(host.settings().migrations()).isEqualTo(settings.migrations());
                 assertThat(host.fullName())
                         .as("what tells where it was is replaced")
-                        .isEqualTo("host-1.domain-1");
+                        .matches("host-1(\\.\\w+-\\d+){2}");
             }
             assertThat(recorded.unknown()).isEmpty();
         }
+    }
+
+    private static String withoutNames(GuestStatus guest) {
+        return guest.toString()
+                .replace(guest.definition(), guest.definition().replaceAll(".*\\\\", ""))
+                .replace(guest.vm().value(), "");
     }
 
     /** As emulated hosts answer, but with what real ones tell of the place where they are. */
@@ -121,7 +133,7 @@ class RecordedHostTest {
         }
 
         String again = Files.readString(folder.resolve("again/records.jsonl"));
-        assertThat(again).contains("user-1", "user-2", "serial-1", "organization-1");
+        assertThat(again).containsPattern("UserName>name-").containsPattern("Organization>text-");
         names.forEach(name -> assertThat(again).doesNotContainIgnoringCase(name));
     }
 
@@ -155,6 +167,7 @@ class RecordedHostTest {
                 .setOutputFolder(into.toString())
                 .build();
         assertThat(new DroverHostServices().smokeTest(request, step -> {}).getStepsList())
-                .allMatch(step -> step.getPassed());
+                .filteredOn(step -> !step.getPassed())
+                .isEmpty();
     }
 }
