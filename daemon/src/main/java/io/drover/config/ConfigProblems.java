@@ -17,6 +17,7 @@ public final class ConfigProblems {
     private final Set<ConfigProblem> found = new LinkedHashSet<>();
     private final List<String> warnings = new ArrayList<>();
     private final Map<String, String> expected = new LinkedHashMap<>();
+    private final Set<String> accepted = new LinkedHashSet<>();
 
     public ConfigProblems(Path file) {
         this.file = file;
@@ -30,6 +31,15 @@ public final class ConfigProblems {
     /** Returns the values of each key that a reader asked for. */
     Map<String, String> expected() {
         return expected;
+    }
+
+    void accept(String key) {
+        accepted.add(key);
+    }
+
+    /** Returns the keys that the finished sections allow, including those of sections that the file lacks. */
+    Set<String> accepted() {
+        return accepted;
     }
 
     /** Notes something about a valid value that its writer may not expect. */

@@ -1,12 +1,14 @@
 package io.drover.config;
 
 import io.drover.model.NodeId;
+import io.drover.model.text.Words;
 import java.net.URI;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -96,8 +98,37 @@ public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>>
     public record FenceAgent(
             int level, Duration timeout, Path program, SortedMap<String, String> options, Optional<Path> passwordFile)
             implements Device {
+        /** The options that are known to hold no secret. */
+        private static final Set<String> PUBLIC_OPTIONS = Set.of(
+                "ip",
+                "ipaddr",
+                "ipport",
+                "plug",
+                "port",
+                "switch",
+                "username",
+                "login",
+                "method",
+                "cipher",
+                "privlvl",
+                "delay",
+                "power_wait",
+                "power_timeout",
+                "login_timeout",
+                "shell_timeout",
+                "snmp_version",
+                "snmp_auth_prot",
+                "snmp_priv_prot",
+                "snmp_sec_level");
+
         public FenceAgent {
             options = Collections.unmodifiableSortedMap(new TreeMap<>(options));
+        }
+
+        /** Returns whether an option's value must be hidden. Agents differ, so an unknown option counts as secret. */
+        public static boolean isSecret(String option, String value) {
+            boolean isSwitch = value.equals("0") || value.equals("1");
+            return !isSwitch && Words.find(option, PUBLIC_OPTIONS).isEmpty();
         }
     }
 }

@@ -251,6 +251,7 @@ public final class Section {
 
     /** Reports every key that was never read. Many are reported together, as they are rather another kind of file. */
     public void finish() {
+        known.forEach(key -> problems.accept(keyPath(key)));
         Set<String> read = known.stream().flatMap(key -> written(key).stream()).collect(Collectors.toSet());
         Map<String, Entry> unread = new LinkedHashMap<>(node.entries());
         unread.keySet().removeAll(read);

@@ -1,6 +1,7 @@
 package io.drover.health;
 
 import io.drover.model.node.HealthLevel;
+import io.drover.model.text.KnownSecrets;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
 import java.io.ByteArrayOutputStream;
@@ -18,9 +19,11 @@ final class CommandCheck implements Check {
     private static final Duration NO_LIMIT = Duration.ofNanos(Long.MAX_VALUE);
 
     private final List<String> command;
+    private final KnownSecrets secrets;
 
     CommandCheck(List<String> command) {
         this.command = List.copyOf(command);
+        this.secrets = new KnownSecrets(KnownSecrets.inCommand(command));
     }
 
     @Override
@@ -38,7 +41,7 @@ final class CommandCheck implements Check {
         }
     }
 
-    private static Observation judge(Process process) throws InterruptedException {
+    private Observation judge(Process process) throws InterruptedException {
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         int code = ProcessRunner.await(process, NO_LIMIT, ProcessRunner.keepStart(output))
                 .orElseThrow();
@@ -55,8 +58,8 @@ final class CommandCheck implements Check {
         };
     }
 
-    private static String firstLine(ByteArrayOutputStream output) {
-        return output.toString(StandardCharsets.UTF_8)
+    private String firstLine(ByteArrayOutputStream output) {
+        return secrets.hideIn(output.toString(StandardCharsets.UTF_8))
                 .lines()
                 .filter(line -> !line.isBlank())
                 .findFirst()

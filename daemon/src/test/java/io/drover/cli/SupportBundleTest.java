@@ -127,4 +127,18 @@ class SupportBundleTest {
 
         assertThat(contentOf(bundle)).contains("chat.token", "is refused").doesNotContain("SECRET");
     }
+
+    @ParameterizedTest
+    @CsvSource({"UTF-8", "UTF-16LE"})
+    void thePasswordsOfUpdateCommandsAreLeftOutOfTheirLogs(Charset encoding) throws IOException {
+        Files.writeString(
+                Files.createDirectories(folder.resolve("data/maintenance")).resolve("update.log"),
+                "tried SECRET and 04711",
+                encoding);
+        String config = NODE + SIMULATED + "maintenance: {update: [up, SECRET], reboot: [down, -Password, 04711]}";
+
+        assertThat(contentOf(bundleOf(config, StandardCharsets.UTF_8)).replace("\0", ""))
+                .contains("tried (left out) and")
+                .doesNotContain("SECRET", "4711");
+    }
 }

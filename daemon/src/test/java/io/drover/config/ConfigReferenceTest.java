@@ -6,44 +6,10 @@ import io.drover.cli.Golden;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 /** Generates the configuration reference from what the readers ask for. */
 class ConfigReferenceTest {
-    /** Opens every section and takes every choice. A value is given only where a reader looks for its presence. */
-    private static final String OUTLINE = """
-        tls: {}
-        watchdog: {}
-        notifications: {targets: [{type: webhook}, {type: email}]}
-        zookeeper: {embedded: {servers: {1: {}}}}
-        probes: [{type: command, failures: 1}, {type: disk}, {type: memory}]
-        fencing: {nodes: {NODE: [{type: redfish}, {type: fenceagent, options: {NAME: x}}]}}
-        """;
-
-    private static final List<String> HYPERVISORS = List.of(
-            "{type: qemu}",
-            "{type: simulated}",
-            "{type: hyperv, liveMigration: {}, switches: {NAME: x}}",
-            "{type: hyperv, authentication: certificate}",
-            "{type: hyperv, authentication: basic}");
-
-    private static SortedMap<String, String> keys() {
-        ConfigProblems problems = new ConfigProblems(Path.of("agent.yaml"));
-        for (String hypervisor : HYPERVISORS) {
-            Section root = Section.root(YamlReader.read(OUTLINE + "hypervisor: " + hypervisor, problems), problems);
-            var unused = new AgentReader(root, Path.of("."), () -> Optional.of("hv1")).read();
-        }
-        SortedMap<String, String> keys = new TreeMap<>();
-        problems.expected()
-                .forEach((key, values) ->
-                        keys.putIfAbsent(key.replaceAll("\\[\\d]", "[]").replace(".1.", ".ID."), values));
-        return keys;
-    }
-
     @Test
     void referenceListsEveryKey() throws IOException {
         StringBuilder text = new StringBuilder("""
@@ -55,14 +21,14 @@ class ConfigReferenceTest {
         | Key | Values |
         |---|---|
         """);
-        keys().forEach((key, values) -> text.append("| `" + key + "` | " + values + " |\n"));
+        ConfigKeys.withValues().forEach((key, values) -> text.append("| `" + key + "` | " + values + " |\n"));
         Golden.assertFile(Path.of("../docs/reference/configuration.md"), text.toString());
     }
 
     @Test
     void exampleMentionsEveryKey() throws IOException {
         assertThat(Files.readString(Path.of("../deploy/agent.example.yaml")))
-                .contains(keys().keySet().stream()
+                .contains(ConfigKeys.withValues().keySet().stream()
                         .map(key -> key.substring(key.lastIndexOf('.') + 1))
                         .toList());
     }

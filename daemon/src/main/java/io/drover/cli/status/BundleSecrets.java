@@ -4,7 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.databind.node.TextNode;
-import io.drover.model.text.Words;
+import io.drover.config.FencingConfig;
+import io.drover.model.text.KnownSecrets;
 import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -12,12 +13,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.Comparator;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeSet;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -30,20 +31,6 @@ final class BundleSecrets {
     private static final String LEFT_OUT = "(left out)";
     private static final int FILE_BYTES_MAX = 4096;
 
-    /** Keys whose values people write secrets into, although files are meant for that. */
-    private static final List<String> PRIVATE = List.of("url", "command", "options");
-
-    private static final List<String> SECRET_FILES = List.of("passwordFile", "tokenFile", "urlFile");
-
-    /** Keys with WinRM addresses, which need no scheme and may have a user before the host. */
-    private static final List<String> ADDRESSES = List.of("address", "fileServers");
-
-    /** The options of a fence agent that say which device is meant. */
-    private static final List<String> DEVICE_OPTIONS = List.of("ip", "ipaddr", "plug", "port");
-
-    private static final Pattern SECRET_NAME =
-            Pattern.compile("(?i)[a-z_-]*(pass|pwd|secret|token|key|community|cred)[a-z_-]*");
-
     /** A flag, a word or a number would match all over a log, so it is a secret only where its name says so. */
     private static final Pattern ORDINARY = Pattern.compile("-*[a-z_-]*|[0-9.]{1,5}|.{1,3}");
 
@@ -51,70 +38,85 @@ final class BundleSecrets {
     private static final Pattern ALWAYS = Pattern.compile(
             "(?<=://)[^/\\s]+(?=@)|(?<=/login#)[\\w-]+" + "|(?<=PRIVATE KEY-----)[\\w\\s+/=:,-]+?(?=-----END)");
 
-    /** The longest first, because one may be a part of another. */
-    private final Set<String> known =
-            new TreeSet<>(Comparator.comparingInt(String::length).reversed().thenComparing(Comparator.naturalOrder()));
+    private final Set<String> learned = new HashSet<>();
+    private KnownSecrets known = new KnownSecrets(List.of());
 
     /**
-     * Takes the secrets out of a configuration, and learns them. Keys are compared as its reader compares them.
+     * Takes everything out of a configuration that {@link BundleFields} does not allow, and learns it.
      *
      * @param file where the configuration is, which its paths are relative to
      */
     void takeFrom(JsonNode tree, Path file) {
-        if (tree instanceof ObjectNode section) {
-            for (Map.Entry<String, JsonNode> entry : section.properties()) {
-                JsonNode value = entry.getValue();
-                if (isOneOf(entry.getKey(), PRIVATE)) {
-                    learn(value, entry.getKey(), file);
-                    entry.setValue(TextNode.valueOf(LEFT_OUT));
-                } else if (isOneOf(entry.getKey(), SECRET_FILES)) {
-                    entry.setValue(withoutMisplacedSecret(value, file));
-                } else if (isOneOf(entry.getKey(), ADDRESSES)) {
-                    entry.setValue(withTexts(value, address -> address.replaceFirst("[^/]*@", LEFT_OUT + "@")));
-                }
+        takeFrom(tree, BundleFields.AGENT, file);
+        known = new KnownSecrets(learned);
+    }
+
+    private void takeFrom(JsonNode tree, String path, Path file) {
+        if (tree.isArray()) {
+            tree.forEach(item -> takeFrom(item, path, file));
+        }
+        for (Map.Entry<String, JsonNode> entry : tree.properties()) {
+            entry.setValue(shownOf(entry.getValue(), BundleFields.pathOf(path, entry.getKey()), file));
+        }
+    }
+
+    private JsonNode shownOf(JsonNode value, String path, Path file) {
+        return switch (BundleFields.kindOf(path).orElse(BundleFields.Kind.SECRET)) {
+            case SHOWN -> value;
+            case SECTION -> {
+                takeFrom(value, path, file);
+                yield value;
+            }
+            case ADDRESS -> withTexts(value, address -> address.replaceFirst("[^/]*@", LEFT_OUT + "@"));
+            case FILE -> withoutMisplacedSecret(value, file);
+            case COMMAND -> withoutCommand(value, file);
+            case OPTIONS -> withoutSecretOptions(value);
+            case SECRET -> withoutSecret(value, file);
+        };
+    }
+
+    private JsonNode withoutSecret(JsonNode value, Path file) {
+        remember(value.asText());
+        learnWords(value.asText(), file);
+        value.forEach(part -> withoutSecret(part, file));
+        return TextNode.valueOf(LEFT_OUT);
+    }
+
+    /** A bundle leaves the site, so it hides more of the arguments than the status does. */
+    private JsonNode withoutCommand(JsonNode value, Path file) {
+        List<String> command = new ArrayList<>();
+        value.forEach(word -> command.add(word.asText()));
+        KnownSecrets.inCommand(command).forEach(this::remember);
+        command.stream()
+                .skip(1)
+                .filter(argument -> existing(argument, file).isEmpty())
+                .forEach(argument -> learnWords(argument, file));
+        return TextNode.valueOf(LEFT_OUT);
+    }
+
+    private JsonNode withoutSecretOptions(JsonNode options) {
+        for (Map.Entry<String, JsonNode> option : options.properties()) {
+            if (FencingConfig.FenceAgent.isSecret(
+                    option.getKey(), option.getValue().asText())) {
+                remember(option.getValue().asText());
+                option.setValue(TextNode.valueOf(LEFT_OUT));
             }
         }
-        tree.forEach(part -> takeFrom(part, file));
+        return options;
     }
 
-    private static boolean isOneOf(String key, List<String> keys) {
-        return Words.find(key, keys).isPresent();
-    }
-
-    private void learn(JsonNode value, String name, Path file) {
-        if (value.isObject()) {
-            value.properties().stream()
-                    .filter(option -> !DEVICE_OPTIONS.contains(option.getKey()))
-                    .forEach(option -> learnWords(option.getValue().asText(), option.getKey(), file));
-        } else if (value.isArray()) {
-            // The first is the program.
-            for (int i = 1; i < value.size(); i++) {
-                learnWords(value.get(i).asText(), value.get(i - 1).asText(), file);
-            }
-        } else {
-            learnWords(value.asText(), name, file);
-        }
-    }
-
-    /** An argument may be a whole line for a shell, in which each word is named by the one before it. */
-    private void learnWords(String text, String name, Path file) {
-        if (SECRET_NAME.matcher(name).matches() && !text.startsWith("-")) {
-            remember(text);
-        }
-        String before = "";
-        for (String word : Pattern.compile("[\\s=&?'\"]+").split(text, -1)) {
+    /** Learns the parts of a URL or of a line for a shell, which a program may repeat one by one. */
+    private void learnWords(String text, Path file) {
+        for (String word : text.split("[\\s=&?'\"]+", -1)) {
             if (word.contains("://")) {
                 Stream.of(word.split("/", -1))
                         .skip(3)
                         .filter(part -> !ORDINARY.matcher(part).matches())
                         .forEach(this::remember);
                 remember(word.replaceFirst(".*?://[^/]*/?", ""));
-            } else if ((SECRET_NAME.matcher(before).matches() && !word.startsWith("-"))
-                    || (!ORDINARY.matcher(word).matches()
-                            && existing(word, file).isEmpty())) {
+            } else if (!ORDINARY.matcher(word).matches() && existing(word, file).isEmpty()) {
                 remember(word);
             }
-            before = word;
         }
     }
 
@@ -122,9 +124,7 @@ final class BundleSecrets {
     private JsonNode withoutMisplacedSecret(JsonNode name, Path file) {
         Optional<Path> found = existing(name.asText(), file);
         if (found.isEmpty()) {
-            remember(name.asText());
-            learnWords(name.asText(), "", file);
-            return TextNode.valueOf(LEFT_OUT);
+            return withoutSecret(name, file);
         }
         if (Files.isRegularFile(found.get())) {
             try (InputStream in = Files.newInputStream(found.get())) {
@@ -145,22 +145,16 @@ final class BundleSecrets {
     }
 
     private void remember(String secret) {
-        if (!secret.isBlank()) {
-            known.add(secret.strip());
-            // A log is read byte by byte, since its encoding is unknown.
-            known.add(new String(secret.strip().getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1));
-        }
+        learned.add(secret);
+        // A log is read byte by byte, since its encoding is unknown. Windows programs may write UTF-16.
+        Stream.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16LE)
+                .forEach(encoding ->
+                        learned.add(new String(secret.strip().getBytes(encoding), StandardCharsets.ISO_8859_1)));
     }
 
     /** Returns a text without secrets. */
     String hiddenIn(String text) {
-        String hidden = ALWAYS.matcher(text).replaceAll(LEFT_OUT);
-        for (String secret : known) {
-            if (hidden.contains(secret)) {
-                hidden = hidden.replaceAll("(?<!\\p{Alnum})" + Pattern.quote(secret) + "(?!\\p{Alnum})", LEFT_OUT);
-            }
-        }
-        return hidden;
+        return known.replaceIn(ALWAYS.matcher(text).replaceAll(LEFT_OUT), LEFT_OUT);
     }
 
     /** Returns a tree without secrets in its values. */

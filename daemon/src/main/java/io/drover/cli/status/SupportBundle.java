@@ -1,12 +1,16 @@
 package io.drover.cli.status;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.google.protobuf.Message;
 import io.drover.api.json.ProtoJson;
 import io.drover.cli.command.AgentFile;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
+import io.drover.config.ConfigProblems;
+import io.drover.config.YamlNode;
+import io.drover.config.YamlReader;
 import io.drover.platform.files.YamlText;
 import java.io.IOException;
 import java.io.InputStream;
@@ -55,7 +59,7 @@ public final class SupportBundle {
     }
 
     public void addJson(String name, Message message) {
-        add(name, ProtoJson.tree(message));
+        add(name, ProtoJson.tree(BundleFields.shownOf(message)));
     }
 
     private void add(String name, JsonNode tree) {
@@ -66,12 +70,26 @@ public final class SupportBundle {
     public void addAgent(AgentFile agent) {
         attempt(agent.file().toString(), () -> {
             // As a tree, it loses its comments too.
-            JsonNode config = new YAMLMapper().readTree(YamlText.read(agent.file()));
+            JsonNode config = treeOf(YamlReader.read(YamlText.read(agent.file()), new ConfigProblems(agent.file())));
             secrets.takeFrom(config, agent.file());
             add("agent.json", config);
         });
         addLogs(agent.content().dataDirectory());
         addLogs(agent.file().toAbsolutePath().resolveSibling("logs"));
+    }
+
+    /** Keeps each value as it is written. Read as a number, the password 0123 would not be found in a log. */
+    private static JsonNode treeOf(YamlNode node) {
+        if (node instanceof YamlNode.Mapping mapping) {
+            ObjectNode section = JsonNodeFactory.instance.objectNode();
+            mapping.entries().forEach((key, entry) -> section.set(key, treeOf(entry.value())));
+            return section;
+        } else if (node instanceof YamlNode.Sequence list) {
+            return JsonNodeFactory.instance
+                    .arrayNode()
+                    .addAll(list.items().stream().map(SupportBundle::treeOf).toList());
+        }
+        return JsonNodeFactory.instance.textNode(((YamlNode.Scalar) node).text());
     }
 
     private void addLogs(Path folder) {

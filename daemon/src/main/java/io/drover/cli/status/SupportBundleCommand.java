@@ -84,7 +84,7 @@ public final class SupportBundleCommand extends BaseCommand {
     private void ask(ClusterClient client, GetIncidentRequest period, SupportBundle bundle) {
         bundle.addJson("status.json", client.status());
         bundle.attempt("the incident", () -> {
-            GetIncidentResponse incident = client.read(stub -> stub.getIncident(period));
+            GetIncidentResponse incident = BundleFields.shownOf(client.read(stub -> stub.getIncident(period)));
             bundle.addJson("incident.json", incident);
             bundle.add(
                     "incident.txt",

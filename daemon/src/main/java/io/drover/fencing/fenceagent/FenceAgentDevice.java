@@ -9,11 +9,14 @@ import io.drover.fencing.PowerReading;
 import io.drover.fencing.Secret;
 import io.drover.fencing.fenceagent.AgentRun.Result;
 import io.drover.model.node.PowerState;
+import io.drover.model.text.KnownSecrets;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -163,8 +166,13 @@ public final class FenceAgentDevice implements FencingDevice {
         return name + "=" + value + "\n";
     }
 
-    private static String hide(Optional<Secret> secret, String text) {
-        String hidden = secret.map(each -> each.hideIn(text)).orElse(text);
+    private String hide(Optional<Secret> secret, String text) {
+        Stream<String> ofOptions = config.options().entrySet().stream()
+                .filter(option -> FencingConfig.FenceAgent.isSecret(option.getKey(), option.getValue()))
+                .map(Map.Entry::getValue);
+        String hidden = new KnownSecrets(Stream.concat(ofOptions, secret.map(Secret::reveal).stream())
+                        .toList())
+                .hideIn(text);
         return hidden.length() > WORDS_MAX ? hidden.substring(0, WORDS_MAX) : hidden;
     }
 

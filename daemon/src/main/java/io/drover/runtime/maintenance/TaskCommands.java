@@ -4,6 +4,7 @@ import io.drover.config.MaintenanceConfig;
 import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.engine.maintenance.StepResult;
 import io.drover.model.text.DurationText;
+import io.drover.model.text.KnownSecrets;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.platform.supervision.ProcessPriority;
 import io.drover.platform.supervision.ProcessRunner;
@@ -13,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
@@ -93,10 +95,11 @@ final class TaskCommands implements HostTasks.Commands {
     private HostTasks.Outcome runToEnd(TaskJournal.Entry entry) {
         MaintenanceTask task = entry.task();
         Path log = folder.resolve(task == MaintenanceTask.COMMAND ? "update.log" : "reboot.log");
+        List<String> command = task == MaintenanceTask.COMMAND ? config.update() : config.reboot();
+        KnownSecrets secrets = new KnownSecrets(KnownSecrets.inCommand(command));
         try {
             Files.createDirectories(folder);
-            Process process = ProcessPriority.normal(
-                            task == MaintenanceTask.COMMAND ? config.update() : config.reboot())
+            Process process = ProcessPriority.normal(command)
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())
                     .start();
@@ -104,12 +107,12 @@ final class TaskCommands implements HostTasks.Commands {
             OptionalInt code = ProcessRunner.await(process, entry.limit(), output -> {});
             StepResult.Exited exit =
                     code.isPresent() ? StepResult.Exited.with(code.getAsInt()) : timedOut(entry.limit());
-            return new HostTasks.Outcome(exit, tail(log));
+            return new HostTasks.Outcome(exit, secrets.hideIn(tail(log)));
         } catch (IOException e) {
             return outcome(-1, "could not be started", String.valueOf(e.getMessage()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            return outcome(-1, "was interrupted", tail(log));
+            return outcome(-1, "was interrupted", secrets.hideIn(tail(log)));
         }
     }
 

@@ -270,4 +270,13 @@ class FenceAgentDeviceTest {
     private static FencingDeadline limit() {
         return FencingDeadline.after(Duration.ofSeconds(30));
     }
+
+    @Test
+    void onlyOptionsThatAreKnownToBePublicAreRepeated() throws IOException {
+        FenceAgentDevice device = agent(
+                "cat; exit 1", Map.of("ip", "pdu1.example", "community", "private", "novel", "spring", "ssl", "1"));
+
+        assertThat(device.read(limit()).toString())
+                .contains("community=(secret), ip=pdu1.example, novel=(secret), ssl=1, password=(secret)");
+    }
 }

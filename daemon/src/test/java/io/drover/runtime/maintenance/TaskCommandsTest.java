@@ -68,4 +68,14 @@ class TaskCommandsTest {
                 .contains(-1);
         assertThat(update.onExit()).succeedsWithin(LONG);
     }
+
+    @Test
+    void aPasswordThatACommandRepeatsIsHidden() {
+        MaintenanceConfig config = new MaintenanceConfig(List.of("echo", "--password", "winter"), List.of("true"));
+
+        assertThat(new TaskCommands(config, folder, "first").run(7, MaintenanceTask.COMMAND, LONG))
+                .succeedsWithin(LONG)
+                .asString()
+                .contains("--password (secret)");
+    }
 }
