@@ -149,16 +149,16 @@ export async function flawsOn(screen, colorScheme, name) {
   return flaws.map((text) => `${name} at ${screen.width} px, ${colorScheme}: ${text}`);
 }
 
-/** Saves an image for the manual if SCREENSHOTS names a folder: the open dialog, or else the whole view. */
-export async function screenshot(name) {
+/** Saves an image for the manual if SCREENSHOTS names a folder: the open dialog or another element, or else the whole view. */
+export async function screenshot(name, selector = "dialog") {
   if (!process.env.SCREENSHOTS) return;
   const path = join(process.env.SCREENSHOTS, name + ".png");
-  const dialog = page.locator("dialog");
+  const element = page.locator(selector);
   await page.mouse.move(0, 0);
-  if (await dialog.isVisible()) {
+  if (await element.isVisible()) {
     // On a smaller screen, parts of a dialog scroll.
     await page.setViewportSize(WALL);
-    await dialog.screenshot({ path });
+    await element.screenshot({ path });
     await page.setViewportSize(LAPTOP);
   } else {
     const { y } = await page.locator("footer").boundingBox();

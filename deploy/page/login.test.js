@@ -1,16 +1,13 @@
-// A secured cluster of emulated Hyper-V hosts, whose first node asks a Samba domain controller. The tests run in order.
+// A secured cluster of emulated Hyper-V hosts, which asks a Samba domain controller. The tests run in order.
 import assert from "node:assert/strict";
-import { spawn } from "node:child_process";
 import { once } from "node:events";
-import { appendFileSync } from "node:fs";
 import { createServer } from "node:http";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
-import { program } from "./browser.js";
 import { ADDRESS, DOMAIN, PASSWORD, startDomain } from "./domain.js";
-import { button, cleanUp, complaints, confirm, drover, endAgent, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
+import { button, cleanUp, complaints, confirm, drover, eventually, home, inspect, open, openTab, page, shows } from "./driver.js";
 
-let domain, origin, agent;
+let domain, origin;
 
 async function logIn(user, password = PASSWORD) {
   await page.goto(origin + "/");
@@ -42,26 +39,17 @@ before(async () => {
   const { pages } = await drover("local", "up", ...options.split(" "));
   origin = new URL(pages[0]).origin;
   await drover("vm", "remove", "*", "--yes");
-  const directory = {
-    domain: DOMAIN,
-    servers: [ADDRESS],
-    caFile: domain.certificate,
-    administrators: ["Hyper-V Admins"],
-    viewers: ["Helpdesk"],
-  };
-  const config = join(home, ".drover/local/node1.yaml");
-  appendFileSync(config, `page: ${JSON.stringify({ directory })}\n`);
-  await endAgent("node1", "SIGTERM");
-  agent = spawn(program("drover"), ["agent", "--config", config], { stdio: "ignore" });
+  const settings = [`servers=${ADDRESS}`, `caFile=${domain.certificate}`, "administrators=Hyper-V Admins", "viewers=Helpdesk"];
+  await eventually(async () => assert.ok((await drover("integration", "set", "domain", DOMAIN, ...settings)).effects));
   await openTab();
-  // The status stays Healthy while an agent restarts, so it does not tell when the page is back.
-  await eventually(() => page.goto(origin + "/"));
-  await eventually(async () => assert.equal((await drover("status")).health, "Healthy"));
+  await eventually(async () => {
+    await page.goto(origin + "/");
+    assert.ok(await page.getByLabel("Domain account").isVisible());
+  });
 });
 
 after(async () => {
   await domain?.stop();
-  agent?.kill("SIGKILL");
   await cleanUp();
 });
 

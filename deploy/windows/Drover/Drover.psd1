@@ -26,6 +26,7 @@
         'Get-DroverCluster'
         'Get-DroverEvent'
         'Get-DroverIncident'
+        'Get-DroverIntegration'
         'Get-DroverMaintenance'
         'Get-DroverNode'
         'Get-DroverOperation'
@@ -35,6 +36,7 @@
         'Get-DroverVM'
         'Move-DroverVM'
         'Optimize-DroverCluster'
+        'Remove-DroverIntegration'
         'Remove-DroverRack'
         'Remove-DroverRule'
         'Remove-DroverVM'
@@ -43,6 +45,7 @@
         'Resume-DroverNode'
         'Select-DroverVMCopy'
         'Set-DroverCluster'
+        'Set-DroverIntegration'
         'Set-DroverRack'
         'Set-DroverVM'
         'Start-DroverMaintenance'
@@ -52,5 +55,6 @@
         'Stop-DroverVM'
         'Suspend-DroverMaintenance'
         'Suspend-DroverNode'
+        'Test-DroverIntegration'
     )
 }

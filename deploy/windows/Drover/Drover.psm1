@@ -8,4 +8,5 @@
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Changing.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Vms.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Settings.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Integrations.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Cluster.ps1')

@@ -30,18 +30,8 @@ function Start-Bmc {
     Start-Process node """$PSScriptRoot/bmc.mjs""" -PassThru
 }
 
-# Does the steps of fencing.md that need an editor.
-function Add-FencingSection {
-    $section = [regex]::Match((Get-Content "$docs/fencing.md" -Raw), '(?s)```yaml\n(.*?)```').Groups[1].Value
-    foreach ($folder in $founders | ForEach-Object { "$env:STAND_IN/$_/Drover" }) {
-        install -m 600 "$env:STAND_IN/bmc.password" "$env:STAND_IN/bmc-ca.pem" $folder
-        Add-Content "$folder/agent.yaml" ($section -replace '(?m)^   ' -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1')
-    }
-}
-
 function Test-Fencing {
-    Add-FencingSection
-    Invoke-Procedure 'fencing: Set up a BMC' @{ 'Restart-Service*' = { Wait-Healthy } }
+    Invoke-Procedure 'fencing: Set up a BMC'
     Invoke-Procedure 'fencing: Test a fencing device' @{
         'drover node fence*' = {
             Wait-Until 'the BMC is told to power hv3 off' { Test-Path "$env:STAND_IN/hv3/ForceOff-requested" }

@@ -29,6 +29,7 @@ function Invoke-Procedure([string] $Procedure, [hashtable] $After = @{}, [string
             $command = $step.Command.Replace('C:\ProgramData\Drover\', "$env:STAND_IN/$on/Drover/")
             # Without a terminal, nobody can confirm these.
             $command = $command -replace '^drover (node fence|node confirm-dead|quorum force|host rehearse) .*', '$0 --yes' -replace "'TOKEN'(?! \.\.\.)", "'$token'"
+            $command = $command -replace '--ask password', "passwordFile=$env:STAND_IN/bmc.password --yes" -replace 'hv(\d)-bmc\.corp\.example', '127.84.1.$1'
             # The default watch takes ten minutes.
             $command = $command -replace '--restart-service', '$0 --watch 2s'
             # The examples of rules name their VMs by role.

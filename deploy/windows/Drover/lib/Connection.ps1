@@ -154,6 +154,10 @@ function Invoke-Method {
         $busy = $null
         $silent = @()
         foreach ($agent in $script:connection.Agents) {
+            if ($Request.secrets.Count -gt 0 -and $agent -notlike 'https://*') {
+                $silent += "${agent}: secrets are sent only to a secured cluster"
+                continue
+            }
             Write-Verbose -Message "$Method at $agent"
             try {
                 $answer = Send-Request -Url "$agent/api/v1/$Method" -Body $body -Key $key

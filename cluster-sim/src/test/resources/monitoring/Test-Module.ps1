@@ -88,6 +88,15 @@ Get-DroverRule | Remove-DroverRule
 Set-DroverRack r1 node1, node2, node3 -Site north
 Assert-Like 'racks' (Get-DroverRack | Out-String -Width 200) '*r1*north*node1, node2*'
 Get-DroverRack | Remove-DroverRack
+
+# Integrations. A dry run of a notification target contacts nobody.
+$secret = [System.Net.NetworkCredential]::new('', 'https://127.0.0.1/hook').SecurePassword
+Assert-Like 'webhook' (Set-DroverIntegration Webhook chat @{ card = $false } -Secret @{ url = $secret } -WhatIf 6>&1) '*webhook chat is added*'
+$mail = @{ server = '127.0.0.1:25'; from = 'a@corp.example'; to = 'b@corp.example', 'c@corp.example' }
+Assert-Like 'email' (Set-DroverIntegration Email ops $mail -Credential ([pscredential]::new('a', $secret)) -WhatIf 6>&1) '*email ops is added*'
+Assert-Like 'no integrations' @(Get-DroverIntegration).Count '0'
+Assert-Like 'test of nothing' (Get-Failure { Test-DroverIntegration Email ops }) '*not set up*'
+Assert-Like 'removal of nothing' (Get-Failure { Remove-DroverIntegration Email ops }) '*not set up*'
 Set-DroverCluster @{ migrationBandwidth = '1GiB' }
 Assert-Like 'settings' (Get-DroverSetting migrationB*).Value '1GiB'
 Assert-Like 'backup' (Backup-DroverCluster "$Folder/lab.backup" | Get-Content) '# Drover backup*migrationBandwidth*'

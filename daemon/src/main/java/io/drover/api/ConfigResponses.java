@@ -1,5 +1,7 @@
 package io.drover.api;
 
+import io.drover.coordination.codec.IntegrationCodec;
+import io.drover.proto.v1.IntegrationRecord;
 import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
@@ -32,7 +34,7 @@ public final class ConfigResponses {
         GetConfigResponse.Builder answer = GetConfigResponse.newBuilder()
                 .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
-                .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
+                .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations())).addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings()
                 .maintenanceRun()
                 .ifPresent(run -> answer.setMaintenance(MaintenanceCodec.toProto(run))
@@ -58,7 +60,14 @@ public final class ConfigResponses {
         return answer.build();
     }
 
-    private static List<Setting> described(SettingTable<?> table, Map<String, Object> values) {
+    /** Only a backup needs the secrets, even in their encrypted form. */
+ static GetConfigResponse withoutSecrets(GetConfigResponse whole) {
+ GetConfigResponse.Builder answer = whole.toBuilder();
+ answer.getIntegrationsBuilderList().forEach(IntegrationRecord.Builder::clearEncryptedSecrets);
+ return answer.build();
+ }
+
+ private static List<Setting> described(SettingTable<?> table, Map<String, Object> values) {
         return table.all().stream()
                 .map(setting -> Setting.newBuilder()
                         .setName(setting.name())

@@ -1,5 +1,6 @@
 package io.drover.cli;
 
+import io.drover.cli.cluster.IntegrationCommand;
 import io.drover.cli.cluster.ArmCommand;
 import io.drover.cli.cluster.BackupCommand;
 import io.drover.cli.cluster.CertsCommand;
@@ -114,7 +115,8 @@ final class CommandTree {
         commands.put("incident", IncidentCommand::new);
         commands.put("availability", AvailabilityCommand::new);
         commands.put("support-bundle", SupportBundleCommand::new);
-        commands.put("notify", NotifyCommand::new);
+        commands.put("integration", IntegrationCommand::new);
+commands.put("notify", NotifyCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("upgrade", UpgradeCommand::new);

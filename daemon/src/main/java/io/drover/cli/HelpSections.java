@@ -23,7 +23,7 @@ final class HelpSections {
             new Group(
                     "Maintenance and recovery",
                     List.of("maintenance", "disarm", "arm", "quorum", "backup", "restore", "upgrade")),
-            new Group("Setup", List.of("cluster", "config", "certs", "notify", "local", "completion")),
+            new Group("Setup", List.of("cluster", "config", "certs", "integration", "notify", "local", "completion")),
             new Group(
                     "Internal commands, used by the installer and the services",
                     List.of("service", "agent", "witness", "guard", "zookeeper")));
@@ -78,7 +78,11 @@ final class HelpSections {
             "drover config get lease.blip",
             "drover config set placement.spareHosts=1",
             "drover certs issue alice --role operator",
-            "drover notify test agent.yaml",
+            "drover integration set bmc hv1 url=https://hv1-bmc user=drover --ask password",
+ "drover integration set email ops server=mail:25 from=hv@corp to=ops@corp",
+ "drover integration set webhook teams --ask url",
+ "drover integration set domain corp.example administrators=HV-Admins",
+ "drover notify test agent.yaml",
             "drover local up --hypervisor hyperv-emulated --vms 6");
 
     private HelpSections() {}

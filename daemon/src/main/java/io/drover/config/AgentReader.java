@@ -87,7 +87,7 @@ final class AgentReader {
                         folder,
                         host.hypervisor,
                         isWitness,
-                        host.fencing.controllerOf(node).isPresent())
+                        host.fencing.controllerOf(node).isPresent() || (root.has("tls") && !isWitness))
                 .read(dataDirectory);
         Optional<TlsConfig> tls = root.section("tls").map(section -> tls(section, dataDirectory));
         PageConfig page = root.section("page").map(new PageReader(folder)::read).orElse(PageConfig.DEFAULTS);

@@ -118,7 +118,7 @@ final class FencingReader {
         return device;
     }
 
-    private Redfish redfish(Section section, int level) {
+    Redfish redfish(Section section, int level) {
         return new Redfish(
                 level,
                 section.optional("timeout", TIMEOUT, DEFAULT_REDFISH_TIMEOUT),

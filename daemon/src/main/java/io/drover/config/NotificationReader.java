@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** Reads the section {@code notifications}. */
 final class NotificationReader {
-    private static final Duration DEFAULT_AFTER = Duration.ofSeconds(15);
+    
     private static final int TARGETS_MAX = 8;
     private static final ValueKind<Duration> AFTER = ValueKind.duration(Duration.ofSeconds(1), Duration.ofHours(1));
     private static final Set<String> KEYS_OF_TYPES = Set.of(
@@ -67,7 +67,7 @@ final class NotificationReader {
             section.reject("targets", targets.size() + " targets", "at most " + TARGETS_MAX);
         }
         NotificationConfig config = new NotificationConfig(
-                section.optional("after", AFTER, DEFAULT_AFTER),
+                section.optional("after", AFTER, NotificationConfig.NONE.after()),
                 targets,
                 section.optional("syslog", SERVER),
                 section.optional("windowsEventLog", ValueKind.TRUTH, false));
@@ -75,7 +75,7 @@ final class NotificationReader {
         return config;
     }
 
-    private Optional<Target> target(Section section, Set<String> names) {
+    Optional<Target> target(Section section, Set<String> names) {
         // The name is also that of a file.
         String name = section.required("name", ValueKind.NAME_TEXT).toLowerCase(Locale.ROOT);
         if (section.has("name") && !names.add(name)) {

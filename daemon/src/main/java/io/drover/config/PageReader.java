@@ -56,7 +56,7 @@ final class PageReader {
         return config;
     }
 
-    private Domain domain(Section section) {
+    Domain domain(Section section) {
         Domain domain = new Domain(
                 section.required("domain", DOMAIN),
                 section.oneOrMore("servers", SERVER),

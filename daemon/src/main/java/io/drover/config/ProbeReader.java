@@ -77,7 +77,7 @@ final class ProbeReader {
     private final boolean isWitness;
     private final boolean hasController;
 
-    /** @param hasController whether the node has a Redfish service among its fencing devices */
+    /** @param hasController whether the node has a Redfish service, or may get one from the cluster's settings */
     ProbeReader(Section root, Path folder, HypervisorConfig hypervisor, boolean isWitness, boolean hasController) {
         this.root = root;
         this.folder = folder;

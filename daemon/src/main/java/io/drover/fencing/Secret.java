@@ -1,12 +1,12 @@
 package io.drover.fencing;
 
-/** A device password read from its file. Its string form hides the value, so it cannot be logged by accident. */
+/** A password. Its string form hides the value, so it cannot be logged by accident. */
 public final class Secret {
     private static final String SHOWN = "(secret)";
 
     private final String value;
 
-    Secret(String value) {
+    public Secret(String value) {
         this.value = value;
     }
 

@@ -27,7 +27,10 @@ public interface HostManagement {
      */
     Survey survey(boolean withGuests);
 
-    /** Reads some of what takes a call for each disk. Later surveys include it. */
+    /** Returns the serial number in the server's firmware; empty if it has none. */
+ String serialNumber();
+
+/** Reads some of what takes a call for each disk. Later surveys include it. */
     void lookCloser();
 
     /**

@@ -37,9 +37,7 @@ final class DeviceTests {
     }
 
     void start() {
-        if (!power.nodes().isEmpty()) {
-            loop.every(EVERY, this::test);
-        }
+        loop.every(EVERY, this::test);
     }
 
     private void test() {

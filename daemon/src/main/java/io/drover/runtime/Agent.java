@@ -1,5 +1,11 @@
 package io.drover.runtime;
 
+import io.drover.hypervisor.HostManagement;
+import io.drover.runtime.integrations.IntegrationChanges;
+import io.drover.runtime.integrations.IntegrationChecks;
+import io.drover.runtime.integrations.IntegrationFiles;
+import io.drover.runtime.integrations.IntegrationFollower;
+import io.drover.runtime.integrations.IntegrationPeers;
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
@@ -172,12 +178,14 @@ final class Agent implements AutoCloseable {
                         config.node(),
                         device -> new MeasuredDevice(new RedfishDevice(device), metrics.fencing()),
                         device -> new MeasuredDevice(new FenceAgentDevice(device), metrics.fencing())));
-        // The ports are opened before any process is started.
+        HostPower power = new HostPower(fencing, fencers);
+ CompletableFuture<IntegrationFollower> integrations = new CompletableFuture<>();
+// The ports are opened before any process is started.
         CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         Supplier<Stream<ProbeStatus>> ownProbes = () -> Stream.of(
                         security.map(AgentTls::probe),
                         Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::warning),
-                        rehearsals.warning())
+                        Optional.ofNullable(integrations.getNow(null)).flatMap(IntegrationFollower::warning), rehearsals.warning())
                 .flatMap(Optional::stream);
         Optional<FileMoves> files = hypervisor
                 .migration()
@@ -191,8 +199,7 @@ final class Agent implements AutoCloseable {
                 coordination,
                 hypervisor,
                 files.map(FileMoves::checks).orElse(FileMoveChecks.NONE),
-                new HostPower(fencing, fencers),
-                channels,
+                power, channels,
                 reasons,
                 metrics,
                 meter,
@@ -216,12 +223,17 @@ final class Agent implements AutoCloseable {
 
         Histories histories =
                 closing.add("histories", new Histories(data.path(), memory.bootId(), archive, access, clock));
-        ClusterServiceServer service = new ClusterServiceServer(
-                access, new EventFeed(config.node(), journal, archive, clock), histories.queries(), clock);
+        IntegrationFiles integrationFiles = IntegrationFiles.of(config);
+ IntegrationPeers peers = new IntegrationPeers(access, integrationFiles.keys(), folder.id(), () -> hypervisor.management().map(HostManagement::serialNumber).orElse(""));
+ IntegrationChanges changes = new IntegrationChanges(config, access,
+ new IntegrationChecks(integrationFiles, peers, () -> Notifications.testMessage(config, clock.instant())),
+ closing.add("integration tests", new Workers("drover-integration-test")));
+ ClusterServiceServer service = new ClusterServiceServer(
+                access, new EventFeed(config.node(), journal, archive, clock), histories.queries(), changes, clock);
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,
-                new ReportServer(node),
+                peers, new ReportServer(node),
                 LeaseWiring.serve(config, lease, networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 AgentMaintenance.of(config, node.node(), loop, access, reasons),
@@ -297,7 +309,11 @@ final class Agent implements AutoCloseable {
                 .join();
         closing.add("new VMs", new NewVms(config.node(), newGuests, service, clock, reasons).start());
         coordination.start();
-        closing.add("node", node);
+ Notifications notifications = new Notifications(config, service, channels, metrics, reasons, clock);
+ IntegrationUsers users = new IntegrationUsers(config, folder.home(config.advertisedGrpc().toString()), loop, power, node.bmcHealth(), metrics.fencing(),
+ (target, sender) -> notifications.start(coordination, target, sender), security.map(AgentTls::logins));
+ integrations.complete(new IntegrationFollower(integrationFiles, peers, users, clock));
+        closing.add("node", node); follow(integrations.join(), node, clock);
         node.start();
         closing.add("loop watch", new EventLoop("drover-loop-watch", clock, Thread.NORM_PRIORITY))
                 .every(
@@ -321,10 +337,16 @@ final class Agent implements AutoCloseable {
             lookups.execute(lookUp);
             lookups.every(LOOK_UP_EVERY, lookUp);
         }
-        if (notifies) {
-            new Notifications(config, service, channels, metrics, reasons, clock).start(coordination, closing);
-        }
-    }
+        notifications.start(coordination, closing);
+ }
+
+ private void follow(IntegrationFollower integrations, AgentNode node, InstantSource clock) {
+ closing.<AutoCloseable>add("integrations", integrations::stop);
+ EventLoop thread = closing.add("integration follower", new EventLoop("drover-integrations", clock, Thread.NORM_PRIORITY));
+ thread.execute(integrations::poll);
+ thread.every(IntegrationFollower.POLL_EVERY, integrations::poll);
+ node.node().tellSettingsTo(settings -> thread.execute(() -> integrations.settingsAre(settings)));
+ }
 
     private static EventJournal journal(AgentConfig config, InstantSource clock) {
         return EventJournal.open(config.dataDirectory().resolve("events"), config.node(), clock);

@@ -1,5 +1,9 @@
 package io.drover.runtime;
 
+import io.drover.config.ProbeConfig;
+import io.drover.health.HostAnswer;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import io.drover.api.HostServer;
 import io.drover.api.ReportLink;
 import io.drover.api.ReportServer;
@@ -75,7 +79,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     private final Probes probes;
     private final NetworkHostProbes hostProbes;
     private final Supplier<Set<VmId>> listed;
-    private final Optional<RedfishDevice> controller;
+    private final BmcHealth bmcHealth;
     private final ReportLink reports;
     private final BindableService migrations;
     private final Node node;
@@ -107,24 +111,16 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         this.reasons = reasons;
         this.hostProbes = new NetworkHostProbes(hypervisor);
         this.reports = new ReportLink(channels::to);
-        this.controller = config.fencing().controllerOf(config.node()).map(RedfishDevice::new);
+        
         this.listed = () -> lease.disk()
                 .protectedGuests()
                 .orElse(ProtectedGuests.NONE)
                 .entries()
                 .keySet();
-        this.probes = new Probes(
-                config.probes(),
-                config.node(),
-                () -> hypervisor.guests(),
-                aspect -> aspect == HostAspect.REDFISH
-                        ? controller.orElseThrow().health()
-                        : hypervisor.inspect(aspect, listed.get()),
-                new HostMemory(),
-                clock,
-                (before, after) -> probeChanged(after));
+        this.probes = newProbes(probe -> !BmcHealth.asksBmc(probe), aspect -> hypervisor.inspect(aspect, listed.get()), clock);
+ this.bmcHealth = new BmcHealth(bmc -> newProbes(BmcHealth::asksBmc, bmc, clock));
         Supplier<List<ProbeStatus>> statuses =
-                () -> Stream.concat(probes.statuses().stream(), ownProbes.get()).toList();
+                () -> Stream.of(probes.statuses().stream(), bmcHealth.statuses(), ownProbes.get()).flatMap(Function.identity()).toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, files, workers, this);
         this.targets = new TargetInquiries(place, channels);
         HostGuests guests = new HostGuests(hypervisor, files, targets, workers, urgent, checks);
@@ -145,7 +141,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 view -> Coordinator.decide(view, config.initialSettings()),
                 statuses,
                 ending);
-        node.tellSettingsTo(settings -> probes.follow(settings.health()));
+        node.tellSettingsTo(settings -> probes.follow(settings.health())); node.tellSettingsTo(settings -> bmcHealth.follow(settings.health()));
         this.migrations = new MigrationServer(node.moves(), place, targets);
         metrics.probesFrom(statuses);
         coordination.onConnection(now -> {
@@ -154,7 +150,13 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         });
     }
 
-    private static Identity identity(AgentConfig config, Folder folder, String bootId) {
+    private Probes newProbes(Predicate<ProbeConfig> which, HostAnswer host, InstantSource clock) {
+ return new Probes(config.probes().stream().filter(which).toList(), config.node(), () -> hypervisor.guests(), host, new HostMemory(), clock, (before, after) -> probeChanged(after));
+ }
+
+ BmcHealth bmcHealth() { return bmcHealth; }
+
+ private static Identity identity(AgentConfig config, Folder folder, String bootId) {
         return new Identity(
                 config.node(),
                 config.isWitness(),
@@ -186,7 +188,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
             hostProbes.learnEndpoints(hyperv.address(), config.advertisedGrpc().host());
         }
-        probes.start();
+        probes.start(); config.fencing().controllerOf(config.node()).map(RedfishDevice::new).ifPresent(bmcHealth::start);
         loop.execute(node::start);
         loop.every(LIST_LOOK, this::pollList);
     }
@@ -269,7 +271,7 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         } catch (ExecutionException | TimeoutException e) {
             reasons.detail(() -> "the node did not leave cleanly: " + e);
         }
-        controller.ifPresent(RedfishDevice::close);
+        bmcHealth.stop();
         reports.close();
         urgent.close();
         checks.close();

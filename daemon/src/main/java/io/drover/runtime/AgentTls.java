@@ -137,7 +137,9 @@ final class AgentTls implements AutoCloseable {
         return clock.instant();
     }
 
-    NodeTls tls() {
+    Logins logins() { return logins; }
+
+NodeTls tls() {
         return tls;
     }
 

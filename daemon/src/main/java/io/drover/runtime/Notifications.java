@@ -45,7 +45,7 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
-/** Connects notifiers to this agent. An agent without the section {@code notifications} never loads it. */
+/** Connects notifiers to this agent.  */
 record Notifications(
         AgentConfig config,
         ClusterServiceServer service,
@@ -65,26 +65,32 @@ record Notifications(
         return reason -> copiers.forEach(copier -> copier.accept(reason));
     }
 
-    /** Gives each target a thread, so that a slow one delays no other. */
-    void start(ZooKeeperCoordination coordination, Closing closing) {
-        NotificationConfig settings = config.notifications().orElseThrow();
-        for (Target target : settings.targets()) {
-            NotifiedFaults told = new NotifiedFaults(
-                    coordination.noticeBoard(target.name()),
-                    config.dataDirectory().resolve("notified." + target.name()));
-            Notifier notifier = new Notifier(
-                    target, settings.after(), NotificationSender.to(target, Notifications::secret), told, this);
-            String name = "drover-notify-" + target.name();
-            closing.add(name, new EventLoop(name, clock, Thread.NORM_PRIORITY))
-                    .every(TimeOrder.shorter(settings.after().dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
-        }
-    }
+    /** Starts to notify the targets in agent.yaml. */
+ void start(ZooKeeperCoordination coordination, Closing closing) {
+ for (Target target : config.notifications().orElse(NotificationConfig.NONE).targets()) {
+ closing.add("notifier " + target.name(), start(coordination, target, NotificationSender.to(target, Notifications::secret)));
+ }
+ }
+
+ /** Notifies a target until the result is closed. Each has a thread, so that a slow one delays no other. */
+ EventLoop start(ZooKeeperCoordination coordination, Target target, NotificationSender sender) {
+ Duration after = config.notifications().orElse(NotificationConfig.NONE).after();
+ NotifiedFaults told = new NotifiedFaults(coordination.noticeBoard(target.name()), config.dataDirectory().resolve("notified." + target.name()));
+ Notifier notifier = new Notifier(target, after, sender, told, this);
+ EventLoop loop = new EventLoop("drover-notify-" + target.name(), clock, Thread.NORM_PRIORITY);
+ loop.every(TimeOrder.shorter(after.dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
+ return loop;
+ }
+
+ static Notification testMessage(AgentConfig config, Instant now) {
+ return new Notification(config.cluster(), config.node(), now, List.of(), List.of());
+ }
 
     /** Sends a test message to each target and system log. */
     static List<Services.TestMessage> test(AgentConfig config, Instant now) {
         List<Services.TestMessage> results = new ArrayList<>();
         config.notifications().ifPresent(settings -> {
-            Notification notification = new Notification(config.cluster(), config.node(), now, List.of(), List.of());
+            Notification notification = testMessage(config, now);
             for (Target target : settings.targets()) {
                 NotificationSender courier = NotificationSender.to(target, Notifications::secret);
                 results.add(attempt(target.name(), () -> courier.deliver(notification)));

@@ -52,7 +52,7 @@ record ScheduledBackups(
                         StatusPages.call(
                                 service,
                                 ClusterServiceGrpc.getGetConfigMethod(),
-                                GetConfigRequest.getDefaultInstance()));
+                                GetConfigRequest.newBuilder().setForBackup(true).build()));
                 new BackupFolder(dataDirectory.resolve("backups")).add(backup, clock.instant());
             }
         } catch (IOException | RequestException | CompletionException e) {

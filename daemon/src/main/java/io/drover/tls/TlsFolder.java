@@ -36,7 +36,10 @@ public record TlsFolder(Path path) {
         return path.resolve("admin.pem");
     }
 
-    /** The {@link CertificateLedger}. */
+    /** The {@link SecretKeys}. */
+ public Path secretKeys() { return path.resolve("secret-keys"); }
+
+ /** The {@link CertificateLedger}. */
     public Path ledger() {
         return path.resolve("certificates");
     }

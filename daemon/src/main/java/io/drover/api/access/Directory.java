@@ -107,7 +107,29 @@ public final class Directory {
                 "get a link from 'drover page' on a host"));
     }
 
-    /** Any controller may be at a site that cannot be reached. So the one that answered last comes first. */
+    /**
+ * Returns a controller that has a trusted certificate and serves this domain. Needs no account.
+ *
+ * @throws IOException if there is none
+ */
+ public HostPort test() throws IOException {
+ List<String> failures = new ArrayList<>();
+ for (HostPort server : servers()) {
+ try {
+ DirContext directory = bind(server, "", "");
+ try {
+ Attribute base = directory.getAttributes("", new String[] {"defaultNamingContext"}).get("defaultNamingContext");
+ if (base != null && base.get().toString().equalsIgnoreCase("DC=" + domain.name().replace(".", ",DC="))) { return server; }
+ failures.add(server + ": it is not a domain controller of " + domain.name());
+ } finally { directory.close(); }
+ } catch (NamingException e) {
+ failures.add(server + ": " + ServerTrust.explain(e));
+ }
+ }
+ throw new IOException(failures.isEmpty() ? "DNS lists no domain controller" : String.join("; ", failures));
+ }
+
+ /** Any controller may be at a site that cannot be reached. So the one that answered last comes first. */
     private List<HostPort> servers() {
         if (!domain.servers().isEmpty()) {
             return domain.servers().stream().limit(SERVERS_MAX).toList();
@@ -168,7 +190,7 @@ public final class Directory {
             for (String group : domain.groups().getOrDefault(role, List.of())) {
                 List<Attributes> found = search(directory, top, "(&(objectClass=group)(sAMAccountName={0}))", group);
                 if (found.isEmpty()) {
-                    LOG.warn("page.directory names the group '{}', which {} does not have", group, domain.name());
+                    LOG.warn("a role is assigned to the group '{}', which {} does not have", group, domain.name());
                 } else if (!namesOf(sids, found).isEmpty()) {
                     return new Person(Printable.line(name) + "@" + domain.name(), role);
                 }

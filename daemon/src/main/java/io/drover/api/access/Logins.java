@@ -47,7 +47,7 @@ public final class Logins {
     private static final Logger LOG = LoggerFactory.getLogger(Logins.class);
 
     private final NodeCertificates certificates;
-    private final Optional<Directory> directory;
+    private volatile Optional<Directory> directory;
     private final Duration lifetime;
     private final InstantSource clock;
     private final Consumer<Reason> events;
@@ -85,7 +85,10 @@ public final class Logins {
         return lifetime;
     }
 
-    public boolean takesPasswords() {
+    /** Changes who checks passwords. Logins that have begun last. */
+ public void directoryIs(Optional<Directory> next) { directory = next; }
+
+public boolean takesPasswords() {
         return directory.isPresent();
     }
 

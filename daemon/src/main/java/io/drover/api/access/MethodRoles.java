@@ -1,5 +1,6 @@
 package io.drover.api.access;
 
+import io.drover.proto.v1.IntegrationServiceGrpc;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
@@ -87,7 +88,7 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getAddRuleMethod(),
                 ClusterServiceGrpc.getRemoveRuleMethod(),
                 ClusterServiceGrpc.getSetRackMethod(),
-                ClusterServiceGrpc.getRemoveRackMethod(),
+                ClusterServiceGrpc.getRemoveRackMethod(), ClusterServiceGrpc.getSetIntegrationMethod(), ClusterServiceGrpc.getRemoveIntegrationMethod(),
                 ClusterServiceGrpc.getAddVmMethod(),
                 ClusterServiceGrpc.getRemoveVmMethod(),
                 ClusterServiceGrpc.getKeepVmMethod(),
@@ -126,7 +127,7 @@ public final class MethodRoles {
                 ScratchServiceGrpc.getDigestMethod(),
                 ScratchServiceGrpc.getEndMethod(),
                 ScratchServiceGrpc.getGetResultsMethod(),
-                LeaseServiceGrpc.getRenewMethod(),
+                IntegrationServiceGrpc.getExchangeKeysMethod(), IntegrationServiceGrpc.getGetSerialNumberMethod(), LeaseServiceGrpc.getRenewMethod(),
                 LeaseServiceGrpc.getRevokeMethod(),
                 LeaseServiceGrpc.getAnnounceMethod(),
                 MigrationServiceGrpc.getMigrateMethod(),

@@ -31,7 +31,7 @@ final class PageFiles {
             "operations",
             "timeline",
             "incident",
-            "settings",
+            "settings", "integrations",
             "actions",
             "dialog",
             "fields",

@@ -1,5 +1,7 @@
 package io.drover.cli.cluster;
 
+import io.drover.proto.v1.IntegrationRecord;
+import io.drover.proto.v1.SetIntegrationRequest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.backup.BackupFile;
@@ -137,7 +139,7 @@ public final class RestoreCommand extends WriteCommand {
                 .clearNodes()
                 .clearVms()
                 .clearRules()
-                .clearRacks()
+                .clearRacks().clearIntegrations().addAllIntegrations(without(backup.getIntegrationsList(), now.getIntegrationsList(), IntegrationCommand::title))
                 .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
@@ -174,7 +176,12 @@ public final class RestoreCommand extends WriteCommand {
                             (stub, context) ->
                                     stub.setRack(request.setContext(context).build()))));
         }
-        for (AffinityRule rule : missing.getRulesList()) {
+        for (IntegrationRecord integration : missing.getIntegrationsList()) {
+ SetIntegrationRequest.Builder request = SetIntegrationRequest.newBuilder().setRestored(integration);
+ steps.add(new Step("add " + IntegrationCommand.title(integration), false,
+ call(client, (stub, context) -> stub.setIntegration(request.setContext(context).build()))));
+ }
+ for (AffinityRule rule : missing.getRulesList()) {
             AddRuleRequest.Builder request = AddRuleRequest.newBuilder().setRule(rule);
             steps.add(new Step(
                     "add rule " + rule.getName(),

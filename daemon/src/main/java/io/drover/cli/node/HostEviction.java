@@ -122,6 +122,9 @@ final class HostEviction {
 
     /** The node's own certificate comes last, because no call succeeds after that. */
     private void planKeys(NodeRemoval removal, TlsFolder tls) {
+        if (Files.exists(tls.secretKeys())) {
+            removal.plan("delete this host's keys to the stored secrets", () -> Files.delete(tls.secretKeys()));
+        }
         if (Files.exists(tls.authority())) {
             removal.plan("delete this host's copy of the cluster's certificate authority", () -> {
                 Files.deleteIfExists(tls.nextAuthority());

@@ -1,5 +1,11 @@
 package io.drover.cli.shell;
 
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
+import java.util.List;
 import java.io.Console;
 import java.io.PrintStream;
 import java.nio.file.Path;
@@ -56,7 +62,19 @@ public record Surroundings(
                 ZoneId.systemDefault());
     }
 
-    /** An environment variable, if it is set and not empty. */
+    /** Asks for secrets without showing them. Without a terminal, reads one line of standard input for each. */
+ public static Map<String, String> askSecrets(List<String> names) throws IOException {
+ Map<String, String> secrets = new HashMap<>();
+ Optional<Console> terminal = terminal();
+ BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+ for (String name : names) {
+ Optional<String> line = terminal.isPresent() ? Optional.ofNullable(terminal.get().readPassword("%s: ", name)).map(String::new) : Optional.ofNullable(input.readLine());
+ secrets.put(name, line.orElseThrow(() -> new IOException("no " + name + " was entered")));
+ }
+ return secrets;
+ }
+
+ /** An environment variable, if it is set and not empty. */
     public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
     }

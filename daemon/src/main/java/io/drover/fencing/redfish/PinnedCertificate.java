@@ -32,9 +32,7 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
         }
         byte[] shown = digest(chain[0]);
         if (!MessageDigest.isEqual(shown, sha256)) {
-            throw new CertificateException("the service's certificate has the fingerprint "
-                    + HexFormat.of().formatHex(shown) + " (expected: "
-                    + HexFormat.of().formatHex(sha256) + ")");
+            throw new OtherCertificateException(HexFormat.of().formatHex(shown), HexFormat.of().formatHex(sha256));
         }
     }
 
@@ -79,4 +77,16 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
             throw new AssertionError("every JDK has SHA-256", e);
         }
     }
+
+/** The service has shown a certificate other than the pinned one. */
+ static final class OtherCertificateException extends CertificateException {
+ private static final long serialVersionUID = 1L;
+
+ final String fingerprint;
+
+ OtherCertificateException(String fingerprint, String expected) {
+ super("the service's certificate has the fingerprint " + fingerprint + " (expected: " + expected + ")");
+ this.fingerprint = fingerprint;
+ }
+ }
 }

@@ -1,5 +1,8 @@
 package io.drover.fencing.redfish;
 
+import io.drover.fencing.Secret;
+import java.net.URI;
+import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.config.FencingConfig;
@@ -36,7 +39,7 @@ public final class RedfishDevice implements FencingDevice {
     private static final Duration WALK = Duration.ofSeconds(100);
 
     private final FencingConfig.Redfish config;
-    private final PasswordFile password;
+    private final Supplier<Secret> password;
     private final ServiceConnection connection;
     private final Login login;
 
@@ -45,13 +48,34 @@ public final class RedfishDevice implements FencingDevice {
 
     /** Creates the device without connecting. */
     public RedfishDevice(FencingConfig.Redfish config) {
-        this.config = config;
-        password = new PasswordFile(config.passwordFile());
+        this(config, new PasswordFile(config.passwordFile())::read);
+ }
+
+ /** Creates a device whose password does not come from its file. */
+ public RedfishDevice(FencingConfig.Redfish config, Supplier<Secret> password) {
+ this.config = config; this.password = password;
         connection = new ServiceConnection(config.url(), config.trust());
         login = new Login(connection, config.user());
     }
 
-    @Override
+    /**
+ * Returns the SHA-256 of a service's certificate, as 64 hexadecimal digits. It ends the handshake, and so sends nothing.
+ *
+ * @throws FencingException if the service shows none
+ */
+ public static String fingerprintOf(URI url, FencingDeadline deadline) {
+ try {
+ new ServiceConnection(url, FencingConfig.Trust.Fingerprint.NOBODY).root(deadline);
+ } catch (FencingException e) {
+ for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+ if (cause instanceof PinnedCertificate.OtherCertificateException other) { return other.fingerprint; }
+ }
+ throw e;
+ }
+ throw new AssertionError("a certificate has a digest of zeros");
+ }
+
+ @Override
     public String name() {
         return "redfish " + config.url();
     }
@@ -185,7 +209,7 @@ public final class RedfishDevice implements FencingDevice {
     }
 
     private Session session(FencingDeadline deadline) {
-        return new Session(connection, login, password.read(), deadline);
+        return new Session(connection, login, password.get(), deadline);
     }
 
     @Override

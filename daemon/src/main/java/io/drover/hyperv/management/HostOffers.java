@@ -56,7 +56,9 @@ public record HostOffers(
         return property(calls, "Win32_ComputerSystem", "Name");
     }
 
-    private static String property(HostCalls calls, String type, String name) {
+    static String serialNumber(HostCalls calls) { return property(calls, "Win32_ComputerSystemProduct", "IdentifyingNumber").strip(); }
+
+private static String property(HostCalls calls, String type, String name) {
         return first(calls.list("the host's " + name, query(type, name)), name);
     }
 

@@ -1,5 +1,6 @@
 package io.drover.model.node;
 
+import io.drover.model.settings.TestedHost;
 import java.util.Collections;
 import java.util.Set;
 import java.util.SortedSet;
@@ -34,11 +35,22 @@ public record NodeHome(String folder, SortedSet<String> cards, String grpcAddres
      * earlier process has exited.
      */
     public boolean hasReplaced(NodeHome earlier) {
-        Set<String> kept = new TreeSet<>(earlier.cards);
+ return hasMostOf(earlier.cards) && grpcAddress.equals(earlier.grpcAddress) && !grpcAddress.endsWith(ANY_PORT);
+ }
+
+ /** Returns whether this is still the same installation on the same server, at whatever address. */
+ public boolean isSameHostAs(TestedHost earlier) {
+        return folder.equals(earlier.folder()) && (earlier.cards().isEmpty() || hasMostOf(earlier.cards()));
+    }
+
+    public TestedHost asTested() {
+        return new TestedHost(folder, cards);
+    }
+
+ private boolean hasMostOf(Set<String> earlier) {
+        Set<String> kept = new TreeSet<>(earlier);
         kept.retainAll(cards);
         // A single NIC may have moved between hosts, or a single address been copied with a virtual switch.
-        return kept.size() * 2 > earlier.cards.size()
-                && grpcAddress.equals(earlier.grpcAddress)
-                && !grpcAddress.endsWith(ANY_PORT);
+        return kept.size() * 2 > earlier.size();
     }
 }

@@ -1,5 +1,8 @@
 package io.drover.model.node;
 
+import io.drover.model.settings.Integration;
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.operation.Operation;
@@ -262,5 +265,10 @@ public record NodeRecord(
     /** Returns a copy that votes, or does not, because an operator says so. */
     public NodeRecord withChosenVote(boolean voter) {
         return NodeRecordBuilder.builder(this).voter(voter).isVoteChosen(true).build();
+    }
+
+    /** Returns its BMC, unless another host has taken the name. The old server's BMC would report it as off. */
+    public Optional<Integration> bmcIn(Integrations integrations) {
+        return integrations.find(IntegrationType.BMC, id.value()).filter(bmc -> home.isSameHostAs(bmc.host()));
     }
 }

@@ -94,7 +94,7 @@ public record ClusterSettings(
         @Setting.Group MaintenancePolicy maintenance,
         Optional<Maintenance> maintenanceRun,
         MaintenanceLead maintenanceLead,
-        UpdateHistory updateHistory) {
+        UpdateHistory updateHistory, Integrations integrations) {
 
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
@@ -116,7 +116,7 @@ public record ClusterSettings(
             MaintenancePolicy.DEFAULTS,
             Optional.empty(),
             MaintenanceLead.NONE,
-            UpdateHistory.NONE);
+            UpdateHistory.NONE, Integrations.NONE);
 
     /** How long a guest that keeps using its disks may take to shut down. */
     public static final Duration LONGEST_SHUTDOWN = Duration.ofHours(1);
@@ -200,7 +200,11 @@ public record ClusterSettings(
                 .flatMap(run -> maintenanceLead.order());
     }
 
-    public ClusterSettings withRules(List<AffinityRule> rules) {
+    public ClusterSettings withIntegrations(Integrations integrations) {
+ return ClusterSettingsBuilder.builder(this).integrations(integrations).build();
+ }
+
+ public ClusterSettings withRules(List<AffinityRule> rules) {
         return ClusterSettingsBuilder.builder(this).rules(rules).build();
     }
 

@@ -1,5 +1,8 @@
 package io.drover.node.seat;
 
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.node.PowerState;
+import io.drover.model.settings.Integration;
 import io.drover.engine.coordinator.failover.EvidenceCollector;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
@@ -65,6 +68,9 @@ public final class FencingRunner {
     private ObservationPlan observations = ObservationPlan.NONE;
     private boolean hasHeldLease;
 
+ /** The devices that may be used, each with its {@link Power#settingOf}. */
+ private Map<NodeId, Optional<Integration>> devices = Map.of();
+
     /** When this node was last without the lease that it once held, by the loop's clock. */
     private Optional<Instant> leaseLostAt = Optional.empty();
 
@@ -74,7 +80,7 @@ public final class FencingRunner {
         this.voters = voters;
         this.power = power;
         this.log = log;
-        this.collector = new EvidenceCollector(self, power.nodes());
+        this.collector = new EvidenceCollector(self, devices.keySet());
         this.time = loop;
     }
 
@@ -90,7 +96,7 @@ public final class FencingRunner {
      */
     void begin(InstantSource next) {
         time = next;
-        collector = new EvidenceCollector(self, power.nodes());
+        collector = new EvidenceCollector(self, devices.keySet());
         leaseLostAt.ifPresent(at -> collector.wasCutOff(next.instant().minus(Duration.between(at, loop.instant()))));
         notBefore.clear();
         observations = ObservationPlan.NONE;
@@ -108,8 +114,35 @@ public final class FencingRunner {
 
     /** Returns the view with all evidence added. */
     ClusterView seen(ClusterView view) {
-        return collector.seen(view);
+        followDevices(view);
+ return collector.seen(view);
     }
+
+ /**
+ * The agent's copy of a BMC setting may be outdated, or be for an earlier host of that name. So it counts only while
+ * the view agrees, and what it has reported is discarded with it.
+ */
+ private void followDevices(ClusterView view) {
+ Map<NodeId, Optional<Integration>> next = new HashMap<>();
+ for (NodeId node : power.nodes()) {
+ Optional<Integration> setting = power.settingOf(node);
+ if (setting.isEmpty() || setting.equals(view.node(node).flatMap(found -> found.record().bmcIn(view.settings().integrations())))) {
+ next.put(node, setting);
+ }
+ }
+ if (!next.equals(devices)) {
+ devices.forEach((node, before) -> {
+ if (!before.equals(next.get(node))) { collector.power(node, view.now(), PowerState.UNKNOWN); }
+ });
+ devices = next;
+ collector.fenceableAre(next.keySet());
+ }
+ }
+
+ /** Returns what a reading proves, which is nothing if the device that was asked may no longer be used. */
+ private PowerState stateOf(NodeId node, Optional<Integration> asked, Power.Reading reading) {
+ return asked.equals(devices.get(node)) ? reading.state() : PowerState.UNKNOWN;
+ }
 
     /**
      * Proposes restoring the voter set the nodes use if the records have an older one or none. The records were lost in
@@ -215,8 +248,9 @@ public final class FencingRunner {
                 node,
                 "its fencing device is told to power it on again, because the cluster powered it off"));
         Instant sentAt = time.instant();
-        when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
-            collector.power(node, sentAt, reading.state());
+        Optional<Integration> device = power.settingOf(node);
+when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
+            collector.power(node, sentAt, stateOf(node, device, reading));
             log.detail(() -> "powering on " + node + ": " + reading.state() + " (" + reading.words() + ")");
         });
     }
@@ -227,9 +261,9 @@ public final class FencingRunner {
             return;
         }
         Instant sentAt = time.instant();
-        asking.powerAsked(node, sentAt);
+        asking.powerAsked(node, sentAt); Optional<Integration> device = power.settingOf(node);
         when(question, () -> asking.isOrderedOff(node) ? ORDERED_PAUSE : POWER_PAUSE, ask.get(), reading -> {
-            asking.power(node, sentAt, reading.state());
+            asking.power(node, sentAt, stateOf(node, device, reading));
             log.detail(() -> "fencing " + node + ": " + reading.state() + " (" + reading.words() + ")");
         });
     }

@@ -35,7 +35,7 @@ const forEach = (role, verb, vms, method, request, fields = [], hint = undefined
   });
 
 const operate = one.bind(null, "operator");
-const administer = one.bind(null, "administrator");
+export const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
 export function drain(node, text) {

@@ -63,8 +63,10 @@ function preview(changes) {
  * Opens the dialog for an action. `requests` turns the form's values into a list of {subject, request} for `method`.
  * It returns an empty one while the form is not complete, and `hint` then says what is missing. `about` explains the verb.
  * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
+ * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
+ * put into the form, and need another dry run.
  */
-export function ask({ verb, object, method, requests, fields, about, prepare, hint = "Fill in the form." }) {
+export function ask({ verb, object, method, requests, fields, about, prepare, isManual, proposal, hint = "Fill in the form." }) {
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};
@@ -92,6 +94,20 @@ export function ask({ verb, object, method, requests, fields, about, prepare, hi
 
   function edited(event) {
     if (event?.target.name === "reason") return;
+    if (!isManual) return check(event ? TYPING_MILLIS : 0);
+    changes = [];
+    isBusy = false;
+    draw();
+  }
+
+  function propose(change) {
+    const proposed = change.answer && changes.includes(change) && proposal?.(change.answer);
+    if (!proposed) return;
+    for (const [name, value] of Object.entries(proposed.values)) holder.querySelector(`[name="${name}"]`).value = value;
+    Object.assign(change, { isIncomplete: true, answer: { ...change.answer, notes: [proposed.note] } });
+  }
+
+  function check(afterMillis) {
     // A repeated submission keeps its key, so that a lost answer cannot start a second operation.
     changes = requests(values(), offered).map((change) => ({ ...change, key: crypto.getRandomValues(new Uint32Array(4)).join("-") }));
     draw();
@@ -99,11 +115,12 @@ export function ask({ verb, object, method, requests, fields, about, prepare, hi
     const dryRun = async (change) => {
       Object.assign(change, await prepare?.(change.request));
       if (!change.problem) Object.assign(change, await call(method, { ...change.request, context: { dryRun: true } }));
+      propose(change);
     };
-    typing = setTimeout(() => inTurn(changes, dryRun), event ? TYPING_MILLIS : 0);
+    typing = setTimeout(() => inTurn(changes, dryRun), afterMillis);
   }
 
-  const ready = () => changes.filter((change) => change.answer && !change.isDone);
+  const ready = () => changes.filter((change) => change.answer && !change.isDone && !change.isIncomplete);
 
   async function submit(event) {
     event.preventDefault();
@@ -129,6 +146,7 @@ export function ask({ verb, object, method, requests, fields, about, prepare, hi
         </section>
         <div class="buttons">
           <button type="button" @click=${() => dialog.close()}>Close</button>
+          ${isManual ? html`<button type="button" ?disabled=${isBusy} @click=${() => check(0)}>Check</button>` : nothing}
           <button class="primary" ?disabled=${isBusy || count === 0}>${verb}${!isBusy && count && count < changes.length ? ` ${count} of ${changes.length}` : ""}</button>
         </div>
       </form>`,

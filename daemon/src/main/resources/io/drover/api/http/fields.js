@@ -40,8 +40,10 @@ function control({ name, label, type = "text", choices, listOf, value = "", hint
     const options = choices.map(([key, text]) => html`<option value=${key} ?selected=${key === value}>${text}</option>`);
     return html`<select id=${id} name=${name} aria-describedby=${described}>${options}</select>`;
   }
+  if (type === "textarea")
+    return html`<textarea id=${id} name=${name} rows="1" placeholder=${placeholder ?? nothing} .value=${value}></textarea>`;
   const input = html`<input id=${id} name=${name} type=${type} value=${type === "checkbox" ? nothing : value} ?checked=${value === true} placeholder=${placeholder ?? nothing}
-    maxlength=${listOf ? nothing : TEXT_MAX} autocomplete="off" aria-describedby=${described}>`;
+    maxlength=${listOf ? nothing : TEXT_MAX} autocomplete=${type === "password" ? "new-password" : "off"} aria-describedby=${described}>`;
   if (!listOf) return input;
   return html`<div class="list">${input}
     <select aria-label="Add to ${label}" @input=${addToList}>

@@ -3,6 +3,7 @@ import { html, nothing } from "./lit-html.js";
 import { badge, counted, refusal, section, table, whenLoaded } from "./format.js";
 import { call, load, redraw } from "./live.js";
 import { choiceText, meaningOf } from "./fields.js";
+import { integrations } from "./integrations.js";
 import { save, today } from "./save.js";
 import * as actions from "./actions.js";
 
@@ -66,5 +67,5 @@ export function settings(snapshot) {
       <p class="muted">While automatic failover is suspended, the cluster does not fence hosts, and does not start or migrate VMs by itself.</p>
     </section>
     ${backup(snapshot.status)}
-    ${whenLoaded(load("GetConfig"), groups)}`;
+    ${whenLoaded(load("GetConfig"), (config) => [integrations(config.integrations, location.protocol === "https:"), groups(config)])}`;
 }

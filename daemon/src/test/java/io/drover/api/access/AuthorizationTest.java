@@ -1,5 +1,6 @@
 package io.drover.api.access;
 
+import io.drover.proto.v1.IntegrationServiceGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -67,7 +68,7 @@ class AuthorizationTest {
             HostServiceGrpc.getServiceDescriptor(),
             ReportServiceGrpc.getServiceDescriptor(),
             LeaseServiceGrpc.getServiceDescriptor(),
-            InventoryServiceGrpc.getServiceDescriptor(),
+            InventoryServiceGrpc.getServiceDescriptor(), IntegrationServiceGrpc.getServiceDescriptor(),
             MigrationServiceGrpc.getServiceDescriptor());
 
     private final List<Object> received = new CopyOnWriteArrayList<>();
@@ -179,7 +180,7 @@ class AuthorizationTest {
         administrator.removeAll(
                 words("Report Renew Revoke Announce Migrate CheckMigration CheckReception CheckGuest ExchangeLedger"
                         + " ListHostVms GetRoleOwners RemoveRole RunChore GetGuestLog ListWatches ListLoad"
-                        + " AdvanceAuthority ListEventSegments GetEventSegment"));
+                        + " ExchangeKeys GetSerialNumber AdvanceAuthority ListEventSegments GetEventSegment"));
 
         assertThat(allowed(as(AccessRole.VIEWER))).hasSameElementsAs(viewer);
         assertThat(allowed(as(AccessRole.OPERATOR))).hasSameElementsAs(operator);

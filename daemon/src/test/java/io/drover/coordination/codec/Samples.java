@@ -1,5 +1,10 @@
 package io.drover.coordination.codec;
 
+import io.drover.model.settings.TestedHost;
+import io.drover.model.settings.Integration;
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
+import java.util.Set;
 import io.drover.coordination.Epoch;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -256,7 +261,7 @@ final class Samples {
         return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .health(new HealthPolicy(
                         3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1), true))
-                .migrationsPerNode(3)
+                .integrations(Integrations.NONE.with(new Integration(IntegrationType.BMC, "hv1", Map.of("url", "https://bmc"), Set.of("password"), "key:text", new TestedHost("folder", Set.of("3cecef0012ab"))))).migrationsPerNode(3)
                 .migrationsPerCluster(9)
                 .attemptsPerStep(4)
                 .retryDelay(Duration.ofSeconds(2))

@@ -31,9 +31,9 @@ import javax.net.ssl.SSLContext;
  * A Redfish service as DMTF's schemas describe it: root, sessions, a collection of systems with their resets. What goes
  * wrong at real ones can be set.
  */
-final class FakeRedfish implements AutoCloseable {
+public final class FakeRedfish implements AutoCloseable {
     static final String USER = "drover";
-    static final String PASSWORD = "pa55-Word!'\" $x";
+    public static final String PASSWORD = "pa55-Word!'\" $x";
 
     private static final String ROOT = "/redfish/v1";
     private static final String SESSIONS = ROOT + "/SessionService/Sessions";
@@ -48,7 +48,7 @@ final class FakeRedfish implements AutoCloseable {
     final Set<String> sessions = ConcurrentHashMap.newKeySet();
 
     /** All requests so far, as method and path. */
-    final List<String> requests = new CopyOnWriteArrayList<>();
+    public final List<String> requests = new CopyOnWriteArrayList<>();
 
     /** The greatest number of sessions that were open at the same time. */
     final AtomicInteger sessionsMost = new AtomicInteger();
@@ -98,10 +98,10 @@ final class FakeRedfish implements AutoCloseable {
     }
 
     /** One system. */
-    static final class Computer {
+    public static final class Computer {
         final String uuid;
-        volatile String serial = "S1";
-        volatile String powerState = "On";
+        public volatile String serial = "S1";
+        public volatile String powerState = "On";
         volatile String state = "Enabled";
         volatile boolean powered = true;
 
@@ -149,7 +149,7 @@ final class FakeRedfish implements AutoCloseable {
         }
     }
 
-    FakeRedfish(SSLContext tls) throws IOException {
+    public FakeRedfish(SSLContext tls) throws IOException {
         server = HttpsServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 50);
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.setExecutor(threads);
@@ -158,14 +158,14 @@ final class FakeRedfish implements AutoCloseable {
     }
 
     /** Adds a system, that is on. */
-    Computer add(String id, UUID uuid) {
+    public Computer add(String id, UUID uuid) {
         Computer computer = new Computer(uuid);
         computer.target = SYSTEMS + "/" + id + "/Actions/ComputerSystem.Reset";
         systems.put(id, computer);
         return computer;
     }
 
-    URI url() {
+    public URI url() {
         return URI.create("https://127.0.0.1:" + port());
     }
 

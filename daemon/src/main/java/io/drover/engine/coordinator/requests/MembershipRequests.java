@@ -1,5 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.round.Proposal;
@@ -58,8 +60,10 @@ final class MembershipRequests {
                                 "is still registered on the removed node " + id + ": " + note)
                         .on(id)
                         .by(request.context().actor())));
-        return new Verdict.Accepted(
-                new Proposal(Optional.empty(), List.of(new Proposal.Put.ForgetNode(id)), reasons),
+        List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetNode(id)));
+ Integrations integrations = view.settings().integrations();
+ integrations.find(IntegrationType.BMC, id.value()).ifPresent(bmc -> puts.add(new Proposal.Put.Settings(view.settings().withIntegrations(integrations.without(bmc)))));
+ return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons),
                 Optional.empty(),
                 Plan.EMPTY);
     }
