@@ -131,10 +131,12 @@ public final class StartOrder {
         return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
     }
 
-    /** Whether a VM should run, and no host has it. The last report of a host that may have died does not count. */
+    /**
+     * Whether a VM should run, and no host has it. The last report of a host that may have died does not count. Nor
+     * does a stop request, because the VM starts again after it.
+     */
     private static boolean isAbsent(ClusterView view, VmRecord vm) {
         return vm.desired() == DesiredState.RUNNING
-                && vm.stopRequest().isEmpty()
                 && !vm.failed()
                 && !vm.isKeptSaved()
                 && vm.phase().nodes().stream()
