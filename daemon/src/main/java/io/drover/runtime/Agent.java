@@ -1,11 +1,5 @@
 package io.drover.runtime;
 
-import io.drover.hypervisor.HostManagement;
-import io.drover.runtime.integrations.IntegrationChanges;
-import io.drover.runtime.integrations.IntegrationChecks;
-import io.drover.runtime.integrations.IntegrationFiles;
-import io.drover.runtime.integrations.IntegrationFollower;
-import io.drover.runtime.integrations.IntegrationPeers;
 import io.drover.api.ClusterServiceServer;
 import io.drover.api.EnsembleServiceServer;
 import io.drover.api.EventFeed;
@@ -15,8 +9,8 @@ import io.drover.api.StateWatch;
 import io.drover.api.events.EventJournal;
 import io.drover.api.history.EventArchive;
 import io.drover.api.history.Histories;
-import io.drover.api.notify.ProblemEvents;
 import io.drover.api.history.HistoryReplicator;
+import io.drover.api.notify.ProblemEvents;
 import io.drover.cli.setup.LeaveMarks;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
@@ -30,6 +24,7 @@ import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.host.DomainControllers;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
+import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.absent.AbsentHypervisor;
@@ -52,12 +47,19 @@ import io.drover.node.port.Irreversible;
 import io.drover.platform.files.LogFile;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.platform.supervision.Supervisor;
+import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.runtime.ensemble.AgentEnsemble;
 import io.drover.runtime.ensemble.OwnServer;
 import io.drover.runtime.ensemble.SelfEviction;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostPower;
+import io.drover.runtime.integrations.FormerBmc;
+import io.drover.runtime.integrations.IntegrationChanges;
+import io.drover.runtime.integrations.IntegrationChecks;
+import io.drover.runtime.integrations.IntegrationFiles;
+import io.drover.runtime.integrations.IntegrationFollower;
+import io.drover.runtime.integrations.IntegrationPeers;
 import io.drover.runtime.maintenance.AgentMaintenance;
 import io.drover.runtime.process.AgentClock;
 import io.drover.runtime.process.Closing;
@@ -179,13 +181,14 @@ final class Agent implements AutoCloseable {
                         device -> new MeasuredDevice(new RedfishDevice(device), metrics.fencing()),
                         device -> new MeasuredDevice(new FenceAgentDevice(device), metrics.fencing())));
         HostPower power = new HostPower(fencing, fencers);
- CompletableFuture<IntegrationFollower> integrations = new CompletableFuture<>();
-// The ports are opened before any process is started.
+        CompletableFuture<IntegrationFollower> integrations = new CompletableFuture<>();
+        // The ports are opened before any process is started.
         CompletableFuture<AgentEnsemble> ensemble = new CompletableFuture<>();
         Supplier<Stream<ProbeStatus>> ownProbes = () -> Stream.of(
                         security.map(AgentTls::probe),
                         Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::warning),
-                        Optional.ofNullable(integrations.getNow(null)).flatMap(IntegrationFollower::warning), rehearsals.warning())
+                        Optional.ofNullable(integrations.getNow(null)).flatMap(IntegrationFollower::warning),
+                        rehearsals.warning())
                 .flatMap(Optional::stream);
         Optional<FileMoves> files = hypervisor
                 .migration()
@@ -199,7 +202,8 @@ final class Agent implements AutoCloseable {
                 coordination,
                 hypervisor,
                 files.map(FileMoves::checks).orElse(FileMoveChecks.NONE),
-                power, channels,
+                power,
+                channels,
                 reasons,
                 metrics,
                 meter,
@@ -224,16 +228,22 @@ final class Agent implements AutoCloseable {
         Histories histories =
                 closing.add("histories", new Histories(data.path(), memory.bootId(), archive, access, clock));
         IntegrationFiles integrationFiles = IntegrationFiles.of(config);
- IntegrationPeers peers = new IntegrationPeers(access, integrationFiles.keys(), folder.id(), () -> hypervisor.management().map(HostManagement::serialNumber).orElse(""));
- IntegrationChanges changes = new IntegrationChanges(config, access,
- new IntegrationChecks(integrationFiles, peers, () -> Notifications.testMessage(config, clock.instant())),
- closing.add("integration tests", new Workers("drover-integration-test")));
- ClusterServiceServer service = new ClusterServiceServer(
+        Supplier<String> serialNumber =
+                () -> hypervisor.management().map(HostManagement::serialNumber).orElse("");
+        IntegrationPeers peers = new IntegrationPeers(access, integrationFiles.keys(), folder.id(), serialNumber);
+        IntegrationChanges changes = new IntegrationChanges(
+                config,
+                access,
+                new IntegrationChecks(
+                        integrationFiles, peers, () -> Notifications.testMessage(config, clock.instant())),
+                closing.add("integration tests", new Workers("drover-integration-test")));
+        ClusterServiceServer service = new ClusterServiceServer(
                 access, new EventFeed(config.node(), journal, archive, clock), histories.queries(), changes, clock);
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,
-                peers, new ReportServer(node),
+                peers,
+                new ReportServer(node),
                 LeaseWiring.serve(config, lease, networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
                 AgentMaintenance.of(config, node.node(), loop, access, reasons),
@@ -309,11 +319,23 @@ final class Agent implements AutoCloseable {
                 .join();
         closing.add("new VMs", new NewVms(config.node(), newGuests, service, clock, reasons).start());
         coordination.start();
- Notifications notifications = new Notifications(config, service, channels, metrics, reasons, clock);
- IntegrationUsers users = new IntegrationUsers(config, folder.home(config.advertisedGrpc().toString()), loop, power, node.bmcHealth(), metrics.fencing(),
- (target, sender) -> notifications.start(coordination, target, sender), security.map(AgentTls::logins));
- integrations.complete(new IntegrationFollower(integrationFiles, peers, users, clock));
-        closing.add("node", node); follow(integrations.join(), node, clock);
+        Notifications notifications = new Notifications(config, service, channels, metrics, reasons, clock);
+        IntegrationUsers users = new IntegrationUsers(
+                config,
+                folder.home(config.advertisedGrpc().toString()),
+                loop,
+                power,
+                node.bmcHealth(),
+                metrics.fencing(),
+                (target, sender) -> notifications.start(coordination, target, sender),
+                security.map(AgentTls::logins));
+        integrations.complete(new IntegrationFollower(integrationFiles, peers, users, clock));
+        closing.add("node", node);
+        FormerBmc formerBmc = new FormerBmc(
+                config.node(),
+                serialNumber,
+                request -> StatusPages.call(service, ClusterServiceGrpc.getRemoveIntegrationMethod(), request));
+        follow(integrations.join(), formerBmc, node, clock);
         node.start();
         closing.add("loop watch", new EventLoop("drover-loop-watch", clock, Thread.NORM_PRIORITY))
                 .every(
@@ -338,15 +360,21 @@ final class Agent implements AutoCloseable {
             lookups.every(LOOK_UP_EVERY, lookUp);
         }
         notifications.start(coordination, closing);
- }
+    }
 
- private void follow(IntegrationFollower integrations, AgentNode node, InstantSource clock) {
- closing.<AutoCloseable>add("integrations", integrations::stop);
- EventLoop thread = closing.add("integration follower", new EventLoop("drover-integrations", clock, Thread.NORM_PRIORITY));
- thread.execute(integrations::poll);
- thread.every(IntegrationFollower.POLL_EVERY, integrations::poll);
- node.node().tellSettingsTo(settings -> thread.execute(() -> integrations.settingsAre(settings)));
- }
+    private void follow(IntegrationFollower integrations, FormerBmc formerBmc, AgentNode node, InstantSource clock) {
+        closing.<AutoCloseable>add("integrations", integrations::stop);
+        EventLoop thread =
+                closing.add("integration follower", new EventLoop("drover-integrations", clock, Thread.NORM_PRIORITY));
+        thread.execute(integrations::poll);
+        thread.every(IntegrationFollower.POLL_EVERY, integrations::poll);
+        thread.every(IntegrationFollower.POLL_EVERY, formerBmc::poll);
+        node.node()
+                .tellSettingsTo(settings -> thread.execute(() -> {
+                    integrations.settingsAre(settings);
+                    formerBmc.integrationsAre(settings.integrations());
+                }));
+    }
 
     private static EventJournal journal(AgentConfig config, InstantSource clock) {
         return EventJournal.open(config.dataDirectory().resolve("events"), config.node(), clock);

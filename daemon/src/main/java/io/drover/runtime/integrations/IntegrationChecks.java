@@ -15,6 +15,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
+
 /**
  * Tests an integration before it is stored. Blocks. Thread-safe.
  *
@@ -37,13 +38,17 @@ public record IntegrationChecks(IntegrationFiles files, IntegrationPeers peers, 
     SetIntegrationResponse run(IntegrationDraft draft, boolean isDryRun) throws IOException {
         return switch (draft.type) {
             case BMC -> bmc(draft);
-            case DOMAIN -> found("the domain controller " + open(draft).directory().test() + " answers; log in to check the groups").build();
+            case DOMAIN ->
+                found("the domain controller " + open(draft).directory().test()
+                                + " answers; log in to check the groups")
+                        .build();
             case EMAIL, WEBHOOK -> {
                 NotificationSender sender = open(draft).sender();
                 if (!isDryRun) {
                     sender.deliver(testMessage.get());
                 }
-                yield found(isDryRun ? "a test message will be sent first" : "a test message was sent").build();
+                yield found(isDryRun ? "a test message will be sent first" : "a test message was sent")
+                        .build();
             }
         };
     }
@@ -59,15 +64,19 @@ public record IntegrationChecks(IntegrationFiles files, IntegrationPeers peers, 
         FencingDeadline deadline = FencingDeadline.after(config.timeout());
         try (RedfishDevice device = open.bmc()) {
             String fingerprint = RedfishDevice.fingerprintOf(config.url(), deadline);
-            SetIntegrationResponse.Builder answer = found("the BMC's certificate has the SHA-256 fingerprint " + fingerprint);
+            SetIntegrationResponse.Builder answer =
+                    found("the BMC's certificate has the SHA-256 fingerprint " + fingerprint);
             if (!isTrusted) {
                 return answer.setFingerprint(fingerprint).build();
             }
             PowerReading reading = device.read(deadline);
             if (reading.power() != PowerState.ON) {
-                throw new IOException(config.url() + " does not report " + draft.name + " as powered on: " + reading.words());
+                throw new IOException(
+                        config.url() + " does not report " + draft.name + " as powered on: " + reading.words());
             }
-            return answer.addEffects(identity).addEffects("the login works, and the power is on").build();
+            return answer.addEffects(identity)
+                    .addEffects("the login works, and the power is on")
+                    .build();
         } catch (FencingException e) {
             throw new IOException(config.url() + ": " + e.getMessage(), e);
         }
@@ -76,17 +85,23 @@ public record IntegrationChecks(IntegrationFiles files, IntegrationPeers peers, 
     /** Settles what the BMC has to report on every request, and says what a successful test then shows. */
     private String identify(IntegrationDraft draft) throws IOException {
         String own = Printable.line(peers.serialNumberOf(new NodeId(draft.name), draft.host));
-        if (PLACEHOLDER.matcher(own).matches()) {
-            if (PLACEHOLDER.matcher(draft.values.getOrDefault("serial", "")).matches() && !draft.values.containsKey("uuid")) {
-                throw new IllegalArgumentException(draft.name + " reports no serial number of its own, so set 'serial' or 'uuid' to that of its server");
+        if (isPlaceholder(own)) {
+            if (isPlaceholder(draft.values.getOrDefault("serial", "")) && !draft.values.containsKey("uuid")) {
+                throw new IllegalArgumentException(draft.name
+                        + " reports no serial number of its own, so set 'serial' or 'uuid' to that of its server");
             }
             return draft.name + " reports no serial number to compare, so make sure that this is its BMC";
         }
         String given = draft.values.put("serial", own);
         if (given != null && !given.equalsIgnoreCase(own)) {
-            throw new IllegalArgumentException("serial: '" + given + "' (expected: " + own + ", which " + draft.name + " reports)");
+            throw new IllegalArgumentException(
+                    "serial: '" + given + "' (expected: " + own + ", which " + draft.name + " reports)");
         }
         return "the BMC and " + draft.name + " report the same serial number, " + own;
+    }
+
+    static boolean isPlaceholder(String serialNumber) {
+        return PLACEHOLDER.matcher(serialNumber).matches();
     }
 
     private OpenIntegration open(IntegrationDraft draft) throws IOException {
