@@ -65,7 +65,12 @@ public final class ClusterServiceServer implements BindableService {
     private final ServerServiceDefinition.Builder service =
             ServerServiceDefinition.builder(ClusterServiceGrpc.getServiceDescriptor());
 
-    public ClusterServiceServer(ClusterAccess cluster, EventFeed events, HistoryQueries history, IntegrationCalls integrations, InstantSource clock) {
+    public ClusterServiceServer(
+            ClusterAccess cluster,
+            EventFeed events,
+            HistoryQueries history,
+            IntegrationCalls integrations,
+            InstantSource clock) {
         this.cluster = cluster;
         coordinate(ClusterServiceGrpc.getMigrateVmMethod(), new VmMoves(cluster)::migrate);
         VmDiscovery discovery = new VmDiscovery(cluster);
@@ -74,8 +79,12 @@ public final class ClusterServiceServer implements BindableService {
                 request -> discovery.discover(request.getNode()).thenApply(AdoptionCodec::toProto));
         coordinate(ClusterServiceGrpc.getAddVmMethod(), new VmAdoption(cluster, discovery)::add);
         coordinate(ClusterServiceGrpc.getSetVmMethod(), this::setVm);
- coordinate(ClusterServiceGrpc.getSetIntegrationMethod(), request -> integrations.set(RequestCodec.context(request.getContext()), request));
- coordinate(ClusterServiceGrpc.getRemoveIntegrationMethod(), request -> integrations.remove(RequestCodec.context(request.getContext()), request));
+        coordinate(
+                ClusterServiceGrpc.getSetIntegrationMethod(),
+                request -> integrations.set(RequestCodec.context(request.getContext()), request));
+        coordinate(
+                ClusterServiceGrpc.getRemoveIntegrationMethod(),
+                request -> integrations.remove(RequestCodec.context(request.getContext()), request));
         coordinate(
                 ClusterServiceGrpc.getPauseMaintenanceMethod(),
                 request -> interrupt(request.getContext(), Interruption::pause)
@@ -127,7 +136,11 @@ public final class ClusterServiceServer implements BindableService {
 
     private void addQueries(HistoryQueries history) {
         query(ClusterServiceGrpc.getGetCapacityMethod(), request -> cluster.capacity());
-        query(ClusterServiceGrpc.getGetConfigMethod(), request -> request.getForBackup() ? cluster.config() : cluster.config().thenApply(ConfigResponses::withoutSecrets));
+        query(
+                ClusterServiceGrpc.getGetConfigMethod(),
+                request -> request.getForBackup()
+                        ? cluster.config()
+                        : cluster.config().thenApply(ConfigResponses::withoutSecrets));
         query(ClusterServiceGrpc.getExplainVmMethod(), request -> cluster.explain(request.getVm()));
 
         query(ClusterServiceGrpc.getGetAvailabilityMethod(), history::availability);

@@ -1,7 +1,6 @@
 package io.drover.api;
 
 import io.drover.coordination.codec.IntegrationCodec;
-import io.drover.proto.v1.IntegrationRecord;
 import io.drover.coordination.codec.PlacementCodec;
 import io.drover.coordination.codec.PolicyCodec;
 import io.drover.engine.coordinator.status.RuleStates;
@@ -16,6 +15,7 @@ import io.drover.platform.messages.MaintenanceCodec;
 import io.drover.platform.messages.Times;
 import io.drover.platform.messages.UpdateHistoryCodec;
 import io.drover.proto.v1.GetConfigResponse;
+import io.drover.proto.v1.IntegrationRecord;
 import io.drover.proto.v1.RuleStatus;
 import io.drover.proto.v1.Setting;
 import java.util.List;
@@ -34,7 +34,8 @@ public final class ConfigResponses {
         GetConfigResponse.Builder answer = GetConfigResponse.newBuilder()
                 .addAllSettings(described(ClusterSettings.SETTINGS, ClusterSettings.SETTINGS.values(view.settings())))
                 .addAllVmSettings(described(VmSpec.SETTINGS, Map.of()))
-                .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations())).addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
+                .addAllIntegrations(IntegrationCodec.toProto(view.settings().integrations()))
+                .addAllRacks(PlacementCodec.toProto(view.settings().placement().racks()));
         view.settings()
                 .maintenanceRun()
                 .ifPresent(run -> answer.setMaintenance(MaintenanceCodec.toProto(run))
@@ -61,13 +62,13 @@ public final class ConfigResponses {
     }
 
     /** Only a backup needs the secrets, even in their encrypted form. */
- static GetConfigResponse withoutSecrets(GetConfigResponse whole) {
- GetConfigResponse.Builder answer = whole.toBuilder();
- answer.getIntegrationsBuilderList().forEach(IntegrationRecord.Builder::clearEncryptedSecrets);
- return answer.build();
- }
+    static GetConfigResponse withoutSecrets(GetConfigResponse whole) {
+        GetConfigResponse.Builder answer = whole.toBuilder();
+        answer.getIntegrationsBuilderList().forEach(IntegrationRecord.Builder::clearEncryptedSecrets);
+        return answer.build();
+    }
 
- private static List<Setting> described(SettingTable<?> table, Map<String, Object> values) {
+    private static List<Setting> described(SettingTable<?> table, Map<String, Object> values) {
         return table.all().stream()
                 .map(setting -> Setting.newBuilder()
                         .setName(setting.name())

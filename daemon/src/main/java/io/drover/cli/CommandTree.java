@@ -1,12 +1,12 @@
 package io.drover.cli;
 
-import io.drover.cli.cluster.IntegrationCommand;
 import io.drover.cli.cluster.ArmCommand;
 import io.drover.cli.cluster.BackupCommand;
 import io.drover.cli.cluster.CertsCommand;
 import io.drover.cli.cluster.ClusterCommand;
 import io.drover.cli.cluster.ConfigCommand;
 import io.drover.cli.cluster.DisarmCommand;
+import io.drover.cli.cluster.IntegrationCommand;
 import io.drover.cli.cluster.OpCommand;
 import io.drover.cli.cluster.PageCommand;
 import io.drover.cli.cluster.QuorumCommand;
@@ -116,7 +116,7 @@ final class CommandTree {
         commands.put("availability", AvailabilityCommand::new);
         commands.put("support-bundle", SupportBundleCommand::new);
         commands.put("integration", IntegrationCommand::new);
-commands.put("notify", NotifyCommand::new);
+        commands.put("notify", NotifyCommand::new);
         commands.put("backup", BackupCommand::new);
         commands.put("restore", RestoreCommand::new);
         commands.put("upgrade", UpgradeCommand::new);

@@ -79,10 +79,10 @@ final class HelpSections {
             "drover config set placement.spareHosts=1",
             "drover certs issue alice --role operator",
             "drover integration set bmc hv1 url=https://hv1-bmc user=drover --ask password",
- "drover integration set email ops server=mail:25 from=hv@corp to=ops@corp",
- "drover integration set webhook teams --ask url",
- "drover integration set domain corp.example administrators=HV-Admins",
- "drover notify test agent.yaml",
+            "drover integration set email ops server=mail:25 from=hv@corp to=ops@corp",
+            "drover integration set webhook teams --ask url",
+            "drover integration set domain corp.example administrators=HV-Admins",
+            "drover notify test agent.yaml",
             "drover local up --hypervisor hyperv-emulated --vms 6");
 
     private HelpSections() {}

@@ -1,9 +1,9 @@
 package io.drover.config;
 
-import io.drover.model.settings.Integration;
 import io.drover.model.NodeId;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.Integration;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -72,12 +72,14 @@ public record AgentConfig(
         return WILDCARDS.contains(grpc.host()) ? new HostPort("127.0.0.1", grpc.port()) : grpc;
     }
 
-/** Returns whether this file has an entry that takes precedence over an integration. */
- public boolean overrides(Integration integration) {
- return switch (integration.type()) {
- case BMC -> fencing.nodes().containsKey(new NodeId(integration.name()));
- case EMAIL, WEBHOOK -> notifications.orElse(NotificationConfig.NONE).targets().stream().anyMatch(target -> target.name().equals(integration.name()));
- case DOMAIN -> page.directory().isPresent();
- };
- }
+    /** Returns whether this file has an entry that takes precedence over an integration. */
+    public boolean overrides(Integration integration) {
+        return switch (integration.type()) {
+            case BMC -> fencing.nodes().containsKey(new NodeId(integration.name()));
+            case EMAIL, WEBHOOK ->
+                notifications.orElse(NotificationConfig.NONE).targets().stream()
+                        .anyMatch(target -> target.name().equals(integration.name()));
+            case DOMAIN -> page.directory().isPresent();
+        };
+    }
 }

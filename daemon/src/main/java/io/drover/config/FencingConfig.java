@@ -84,9 +84,9 @@ public record FencingConfig(Duration offTimeout, SortedMap<NodeId, List<Device>>
          * @param sha256 the certificate's SHA-256, as 64 lower-case hex digits
          */
         record Fingerprint(String sha256) implements Trust {
- /** Matches no certificate. */
- public static final Fingerprint NOBODY = new Fingerprint("0".repeat(64));
- }
+            /** Matches no certificate. */
+            public static final Fingerprint NOBODY = new Fingerprint("0".repeat(64));
+        }
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.drover.config;
 
+import io.drover.config.YamlNode.Place;
 import io.drover.model.settings.Integration;
 import java.nio.file.Path;
 import java.util.HashSet;
@@ -10,7 +11,6 @@ import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import io.drover.config.YamlNode.Place;
 
 /**
  * Reads an integration by the rules of the same entry in agent.yaml. Where that would name the file of a secret, the
@@ -28,8 +28,14 @@ public record IntegrationReader(Integration integration, Optional<Path> caFile) 
     }
 
     public NotificationConfig.Target target() {
-        return read(Map.of("name", integration.name(), "type", integration.type().word()),
-                section -> new NotificationReader(NO_FOLDER).target(section, new HashSet<>())).orElseThrow();
+        return read(
+                        Map.of(
+                                "name",
+                                integration.name(),
+                                "type",
+                                integration.type().word()),
+                        section -> new NotificationReader(NO_FOLDER).target(section, new HashSet<>()))
+                .orElseThrow();
     }
 
     public PageConfig.Domain domain() {
@@ -42,21 +48,25 @@ public record IntegrationReader(Integration integration, Optional<Path> caFile) 
         values.putAll(implied);
         values.remove("ca");
         caFile.ifPresent(file -> values.put("caFile", file.toAbsolutePath().toString()));
-        integration.type().secretKeys().stream().filter(integration.secretNames()::contains).forEach(name -> values.put(name + "File", name));
+        integration.type().secretKeys().stream()
+                .filter(integration.secretNames()::contains)
+                .forEach(name -> values.put(name + "File", name));
         ConfigProblems problems = new ConfigProblems(NO_FOLDER);
         T result = reader.apply(Section.root(mapping(values), problems));
         try {
             problems.throwIfAny();
             return result;
         } catch (ConfigException e) {
-            throw new IllegalArgumentException(e.problems().stream().map(IntegrationReader::text).collect(Collectors.joining("; ")), e);
+            throw new IllegalArgumentException(
+                    e.problems().stream().map(IntegrationReader::text).collect(Collectors.joining("; ")), e);
         }
     }
 
     /** An integration has the contents where agent.yaml has a file. */
     private static String text(ConfigProblem problem) {
-        return ((problem.key().isEmpty() ? "it " : problem.key() + ": ") + problem.what() + " (expected: " + problem.expected() + ")")
-            .replaceAll("\\b(password|ca)File", "$1");
+        return ((problem.key().isEmpty() ? "it " : problem.key() + ": ") + problem.what() + " (expected: "
+                        + problem.expected() + ")")
+                .replaceAll("\\b(password|ca)File", "$1");
     }
 
     /** A dot in a key begins a nested section. */
@@ -76,7 +86,12 @@ public record IntegrationReader(Integration integration, Optional<Path> caFile) 
     }
 
     private static YamlNode list(String text) {
-        return new YamlNode.Sequence(Place.START, Stream.of(text.split("[,;]", -1)).filter(item -> !item.isBlank()).map(IntegrationReader::scalar).toList());
+        return new YamlNode.Sequence(
+                Place.START,
+                Stream.of(text.split("[,;]", -1))
+                        .filter(item -> !item.isBlank())
+                        .map(IntegrationReader::scalar)
+                        .toList());
     }
 
     private static YamlNode scalar(String text) {

@@ -17,9 +17,10 @@ import java.util.Optional;
  */
 public record NotificationConfig(
         Duration after, List<Target> targets, Optional<HostPort> syslog, boolean windowsEventLog) {
-    public static final NotificationConfig NONE = new NotificationConfig(Duration.ofSeconds(15), List.of(), Optional.empty(), false);
+    public static final NotificationConfig NONE =
+            new NotificationConfig(Duration.ofSeconds(15), List.of(), Optional.empty(), false);
 
-public NotificationConfig {
+    public NotificationConfig {
         targets = List.copyOf(targets);
     }
 

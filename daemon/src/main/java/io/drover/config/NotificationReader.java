@@ -17,7 +17,7 @@ import java.util.Set;
 
 /** Reads the section {@code notifications}. */
 final class NotificationReader {
-    
+
     private static final int TARGETS_MAX = 8;
     private static final ValueKind<Duration> AFTER = ValueKind.duration(Duration.ofSeconds(1), Duration.ofHours(1));
     private static final Set<String> KEYS_OF_TYPES = Set.of(

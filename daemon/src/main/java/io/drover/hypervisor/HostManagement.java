@@ -28,9 +28,9 @@ public interface HostManagement {
     Survey survey(boolean withGuests);
 
     /** Returns the serial number in the server's firmware; empty if it has none. */
- String serialNumber();
+    String serialNumber();
 
-/** Reads some of what takes a call for each disk. Later surveys include it. */
+    /** Reads some of what takes a call for each disk. Later surveys include it. */
     void lookCloser();
 
     /**

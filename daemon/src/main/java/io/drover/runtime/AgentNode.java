@@ -1,20 +1,18 @@
 package io.drover.runtime;
 
-import io.drover.config.ProbeConfig;
-import io.drover.health.HostAnswer;
-import java.util.function.Function;
-import java.util.function.Predicate;
 import io.drover.api.HostServer;
 import io.drover.api.ReportLink;
 import io.drover.api.ReportServer;
 import io.drover.config.AgentConfig;
 import io.drover.config.HypervisorConfig;
+import io.drover.config.ProbeConfig;
 import io.drover.coordination.Coordination;
 import io.drover.engine.coordinator.Coordinator;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.migration.MigrationOffer;
 import io.drover.engine.migration.Refusal;
 import io.drover.fencing.redfish.RedfishDevice;
+import io.drover.health.HostAnswer;
 import io.drover.health.Probes;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
@@ -26,7 +24,6 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.HealthLevel;
-import io.drover.model.node.HostAspect;
 import io.drover.model.node.ProbeStatus;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.ProtectedGuests;
@@ -62,6 +59,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -111,16 +110,19 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         this.reasons = reasons;
         this.hostProbes = new NetworkHostProbes(hypervisor);
         this.reports = new ReportLink(channels::to);
-        
+
         this.listed = () -> lease.disk()
                 .protectedGuests()
                 .orElse(ProtectedGuests.NONE)
                 .entries()
                 .keySet();
-        this.probes = newProbes(probe -> !BmcHealth.asksBmc(probe), aspect -> hypervisor.inspect(aspect, listed.get()), clock);
- this.bmcHealth = new BmcHealth(bmc -> newProbes(BmcHealth::asksBmc, bmc, clock));
+        this.probes = newProbes(
+                probe -> !BmcHealth.asksBmc(probe), aspect -> hypervisor.inspect(aspect, listed.get()), clock);
+        this.bmcHealth = new BmcHealth(bmc -> newProbes(BmcHealth::asksBmc, bmc, clock));
         Supplier<List<ProbeStatus>> statuses =
-                () -> Stream.of(probes.statuses().stream(), bmcHealth.statuses(), ownProbes.get()).flatMap(Function.identity()).toList();
+                () -> Stream.of(probes.statuses().stream(), bmcHealth.statuses(), ownProbes.get())
+                        .flatMap(Function.identity())
+                        .toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, files, workers, this);
         this.targets = new TargetInquiries(place, channels);
         HostGuests guests = new HostGuests(hypervisor, files, targets, workers, urgent, checks);
@@ -141,7 +143,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                 view -> Coordinator.decide(view, config.initialSettings()),
                 statuses,
                 ending);
-        node.tellSettingsTo(settings -> probes.follow(settings.health())); node.tellSettingsTo(settings -> bmcHealth.follow(settings.health()));
+        node.tellSettingsTo(settings -> probes.follow(settings.health()));
+        node.tellSettingsTo(settings -> bmcHealth.follow(settings.health()));
         this.migrations = new MigrationServer(node.moves(), place, targets);
         metrics.probesFrom(statuses);
         coordination.onConnection(now -> {
@@ -151,12 +154,21 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
     }
 
     private Probes newProbes(Predicate<ProbeConfig> which, HostAnswer host, InstantSource clock) {
- return new Probes(config.probes().stream().filter(which).toList(), config.node(), () -> hypervisor.guests(), host, new HostMemory(), clock, (before, after) -> probeChanged(after));
- }
+        return new Probes(
+                config.probes().stream().filter(which).toList(),
+                config.node(),
+                () -> hypervisor.guests(),
+                host,
+                new HostMemory(),
+                clock,
+                (before, after) -> probeChanged(after));
+    }
 
- BmcHealth bmcHealth() { return bmcHealth; }
+    BmcHealth bmcHealth() {
+        return bmcHealth;
+    }
 
- private static Identity identity(AgentConfig config, Folder folder, String bootId) {
+    private static Identity identity(AgentConfig config, Folder folder, String bootId) {
         return new Identity(
                 config.node(),
                 config.isWitness(),
@@ -188,7 +200,8 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
         if (config.hypervisor() instanceof HypervisorConfig.Hyperv hyperv) {
             hostProbes.learnEndpoints(hyperv.address(), config.advertisedGrpc().host());
         }
-        probes.start(); config.fencing().controllerOf(config.node()).map(RedfishDevice::new).ifPresent(bmcHealth::start);
+        probes.start();
+        config.fencing().controllerOf(config.node()).map(RedfishDevice::new).ifPresent(bmcHealth::start);
         loop.execute(node::start);
         loop.every(LIST_LOOK, this::pollList);
     }

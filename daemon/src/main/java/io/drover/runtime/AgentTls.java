@@ -137,9 +137,11 @@ final class AgentTls implements AutoCloseable {
         return clock.instant();
     }
 
-    Logins logins() { return logins; }
+    Logins logins() {
+        return logins;
+    }
 
-NodeTls tls() {
+    NodeTls tls() {
         return tls;
     }
 

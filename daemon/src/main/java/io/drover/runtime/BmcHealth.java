@@ -10,6 +10,7 @@ import io.drover.model.settings.HealthPolicy;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
+
 /** Runs the health checks that ask this host's BMC, for as long as it has one. Thread-safe. */
 final class BmcHealth {
     private record Checks(RedfishDevice bmc, Probes probes) {}

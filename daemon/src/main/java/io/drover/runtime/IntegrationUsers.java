@@ -23,6 +23,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
+
 /**
  * Hands each integration to the part of the agent that uses it, unless agent.yaml takes precedence.
  *
@@ -31,8 +32,16 @@ import java.util.function.BiFunction;
  * @param notifier starts to notify a target
  * @param logins empty on an unauthenticated node
  */
-record IntegrationUsers(AgentConfig config, NodeHome home, EventLoop loop, HostPower power, BmcHealth health, FencingMetrics metrics,
-        BiFunction<NotificationConfig.Target, NotificationSender, EventLoop> notifier, Optional<Logins> logins) implements IntegrationFollower.Users {
+record IntegrationUsers(
+        AgentConfig config,
+        NodeHome home,
+        EventLoop loop,
+        HostPower power,
+        BmcHealth health,
+        FencingMetrics metrics,
+        BiFunction<NotificationConfig.Target, NotificationSender, EventLoop> notifier,
+        Optional<Logins> logins)
+        implements IntegrationFollower.Users {
     @Override
     public Runnable start(OpenIntegration open) throws IOException {
         Integration setting = open.reader().integration();
@@ -61,8 +70,11 @@ record IntegrationUsers(AgentConfig config, NodeHome home, EventLoop loop, HostP
         NodeId node = new NodeId(setting.name());
         SortedMap<NodeId, List<FencingConfig.Device>> devices = new TreeMap<>();
         devices.put(node, List.of(open.reader().bmc()));
-        FencingDevices bmc = FencingDevices.of(new FencingConfig(config.fencing().offTimeout(), devices), config.node(),
-                redfish -> new MeasuredDevice(open.bmc(), metrics), FenceAgentDevice::new);
+        FencingDevices bmc = FencingDevices.of(
+                new FencingConfig(config.fencing().offTimeout(), devices),
+                config.node(),
+                redfish -> new MeasuredDevice(open.bmc(), metrics),
+                FenceAgentDevice::new);
         loop.execute(() -> power.add(node, setting, bmc));
         return () -> {
             loop.execute(() -> power.remove(node));

@@ -66,25 +66,29 @@ record Notifications(
     }
 
     /** Starts to notify the targets in agent.yaml. */
- void start(ZooKeeperCoordination coordination, Closing closing) {
- for (Target target : config.notifications().orElse(NotificationConfig.NONE).targets()) {
- closing.add("notifier " + target.name(), start(coordination, target, NotificationSender.to(target, Notifications::secret)));
- }
- }
+    void start(ZooKeeperCoordination coordination, Closing closing) {
+        for (Target target :
+                config.notifications().orElse(NotificationConfig.NONE).targets()) {
+            closing.add(
+                    "notifier " + target.name(),
+                    start(coordination, target, NotificationSender.to(target, Notifications::secret)));
+        }
+    }
 
- /** Notifies a target until the result is closed. Each has a thread, so that a slow one delays no other. */
- EventLoop start(ZooKeeperCoordination coordination, Target target, NotificationSender sender) {
- Duration after = config.notifications().orElse(NotificationConfig.NONE).after();
- NotifiedFaults told = new NotifiedFaults(coordination.noticeBoard(target.name()), config.dataDirectory().resolve("notified." + target.name()));
- Notifier notifier = new Notifier(target, after, sender, told, this);
- EventLoop loop = new EventLoop("drover-notify-" + target.name(), clock, Thread.NORM_PRIORITY);
- loop.every(TimeOrder.shorter(after.dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
- return loop;
- }
+    /** Notifies a target until the result is closed. Each has a thread, so that a slow one delays no other. */
+    EventLoop start(ZooKeeperCoordination coordination, Target target, NotificationSender sender) {
+        Duration after = config.notifications().orElse(NotificationConfig.NONE).after();
+        NotifiedFaults told = new NotifiedFaults(
+                coordination.noticeBoard(target.name()), config.dataDirectory().resolve("notified." + target.name()));
+        Notifier notifier = new Notifier(target, after, sender, told, this);
+        EventLoop loop = new EventLoop("drover-notify-" + target.name(), clock, Thread.NORM_PRIORITY);
+        loop.every(TimeOrder.shorter(after.dividedBy(3), LOOK_EVERY_MAX), notifier::poll);
+        return loop;
+    }
 
- static Notification testMessage(AgentConfig config, Instant now) {
- return new Notification(config.cluster(), config.node(), now, List.of(), List.of());
- }
+    static Notification testMessage(AgentConfig config, Instant now) {
+        return new Notification(config.cluster(), config.node(), now, List.of(), List.of());
+    }
 
     /** Sends a test message to each target and system log. */
     static List<Services.TestMessage> test(AgentConfig config, Instant now) {

@@ -19,6 +19,7 @@ import java.util.stream.Collectors;
 import javax.crypto.Cipher;
 import javax.crypto.spec.GCMParameterSpec;
 import javax.crypto.spec.SecretKeySpec;
+
 /**
  * The file with the keys that encrypt secrets, one on each line. Every encryption has a new random key, so a copy of
  * the file opens nothing that is encrypted later. Old keys stay, for backups. Methods block on the disk. Thread-safe.
@@ -48,10 +49,15 @@ public final class SecretKeys {
         random.nextBytes(bytes);
         String key = HexFormat.of().formatHex(bytes);
         add(List.of(key));
-        String lines = secrets.entrySet().stream().map(each -> each.getKey() + "=" + each.getValue()).collect(Collectors.joining("\n"));
+        String lines = secrets.entrySet().stream()
+                .map(each -> each.getKey() + "=" + each.getValue())
+                .collect(Collectors.joining("\n"));
         byte[] padded = utf8(lines + "\n".repeat(BLOCK_BYTES - utf8(lines).length % BLOCK_BYTES));
         try {
-            return idOf(key) + ":" + Base64.getEncoder().encodeToString(cipher(Cipher.ENCRYPT_MODE, key, binding).doFinal(padded));
+            return idOf(key) + ":"
+                    + Base64.getEncoder()
+                            .encodeToString(
+                                    cipher(Cipher.ENCRYPT_MODE, key, binding).doFinal(padded));
         } catch (GeneralSecurityException e) {
             throw new AssertionError("every Java has AES-GCM", e);
         }
@@ -63,7 +69,8 @@ public final class SecretKeys {
      * @throws IOException if the key is missing, or the text or its binding was changed
      */
     public Map<String, String> decrypt(String encrypted, String binding) throws IOException {
-        String key = find(Set.of(keyIdIn(encrypted))).stream().findFirst()
+        String key = find(Set.of(keyIdIn(encrypted))).stream()
+                .findFirst()
                 .orElseThrow(() -> new IOException("the key to its secrets is missing"));
         try {
             byte[] bytes = Base64.getDecoder().decode(encrypted.substring(encrypted.indexOf(':') + 1));
@@ -98,8 +105,9 @@ public final class SecretKeys {
     /** Skips damaged lines, whose keys then come from another node again. */
     private Set<String> read() throws IOException {
         try {
-            return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream().filter(KEY.asMatchPredicate())
-                .collect(Collectors.toCollection(TreeSet::new));
+            return Files.readAllLines(file, StandardCharsets.ISO_8859_1).stream()
+                    .filter(KEY.asMatchPredicate())
+                    .collect(Collectors.toCollection(TreeSet::new));
         } catch (NoSuchFileException e) {
             return new TreeSet<>();
         }
@@ -108,7 +116,8 @@ public final class SecretKeys {
     /** The nonce can be fixed, because no key encrypts twice. */
     private static Cipher cipher(int mode, String key, String binding) throws GeneralSecurityException {
         Cipher cipher = Cipher.getInstance("AES/GCM/NoPadding");
-        cipher.init(mode, new SecretKeySpec(HexFormat.of().parseHex(key), "AES"), new GCMParameterSpec(128, new byte[12]));
+        cipher.init(
+                mode, new SecretKeySpec(HexFormat.of().parseHex(key), "AES"), new GCMParameterSpec(128, new byte[12]));
         cipher.updateAAD(utf8(binding));
         return cipher;
     }

@@ -37,9 +37,11 @@ public record TlsFolder(Path path) {
     }
 
     /** The {@link SecretKeys}. */
- public Path secretKeys() { return path.resolve("secret-keys"); }
+    public Path secretKeys() {
+        return path.resolve("secret-keys");
+    }
 
- /** The {@link CertificateLedger}. */
+    /** The {@link CertificateLedger}. */
     public Path ledger() {
         return path.resolve("certificates");
     }

@@ -42,7 +42,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Authorization implements ServerInterceptor {
     /** The caller of the current call; empty if the call needs no certificate. */
-    public static final Context.Key<Optional<CertificateSubject>> CALLER = Context.keyWithDefault("caller", Optional.empty());
+    public static final Context.Key<Optional<CertificateSubject>> CALLER =
+            Context.keyWithDefault("caller", Optional.empty());
 
     /** The certificate of that caller. */
     static final Context.Key<Optional<X509Certificate>> CERTIFICATE =

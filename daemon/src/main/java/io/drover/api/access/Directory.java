@@ -108,28 +108,37 @@ public final class Directory {
     }
 
     /**
- * Returns a controller that has a trusted certificate and serves this domain. Needs no account.
- *
- * @throws IOException if there is none
- */
- public HostPort test() throws IOException {
- List<String> failures = new ArrayList<>();
- for (HostPort server : servers()) {
- try {
- DirContext directory = bind(server, "", "");
- try {
- Attribute base = directory.getAttributes("", new String[] {"defaultNamingContext"}).get("defaultNamingContext");
- if (base != null && base.get().toString().equalsIgnoreCase("DC=" + domain.name().replace(".", ",DC="))) { return server; }
- failures.add(server + ": it is not a domain controller of " + domain.name());
- } finally { directory.close(); }
- } catch (NamingException e) {
- failures.add(server + ": " + ServerTrust.explain(e));
- }
- }
- throw new IOException(failures.isEmpty() ? "DNS lists no domain controller" : String.join("; ", failures));
- }
+     * Returns a controller that has a trusted certificate and serves this domain. Needs no account.
+     *
+     * @throws IOException if there is none
+     */
+    public HostPort test() throws IOException {
+        List<String> failures = new ArrayList<>();
+        for (HostPort server : servers()) {
+            try {
+                DirContext directory = bind(server, "", "");
+                try {
+                    Attribute base = directory
+                            .getAttributes("", new String[] {"defaultNamingContext"})
+                            .get("defaultNamingContext");
+                    if (base != null
+                            && base.get()
+                                    .toString()
+                                    .equalsIgnoreCase("DC=" + domain.name().replace(".", ",DC="))) {
+                        return server;
+                    }
+                    failures.add(server + ": it is not a domain controller of " + domain.name());
+                } finally {
+                    directory.close();
+                }
+            } catch (NamingException e) {
+                failures.add(server + ": " + ServerTrust.explain(e));
+            }
+        }
+        throw new IOException(failures.isEmpty() ? "DNS lists no domain controller" : String.join("; ", failures));
+    }
 
- /** Any controller may be at a site that cannot be reached. So the one that answered last comes first. */
+    /** Any controller may be at a site that cannot be reached. So the one that answered last comes first. */
     private List<HostPort> servers() {
         if (!domain.servers().isEmpty()) {
             return domain.servers().stream().limit(SERVERS_MAX).toList();

@@ -86,9 +86,11 @@ public final class Logins {
     }
 
     /** Changes who checks passwords. Logins that have begun last. */
- public void directoryIs(Optional<Directory> next) { directory = next; }
+    public void directoryIs(Optional<Directory> next) {
+        directory = next;
+    }
 
-public boolean takesPasswords() {
+    public boolean takesPasswords() {
         return directory.isPresent();
     }
 

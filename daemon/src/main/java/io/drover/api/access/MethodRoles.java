@@ -1,6 +1,5 @@
 package io.drover.api.access;
 
-import io.drover.proto.v1.IntegrationServiceGrpc;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ChoreServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
@@ -8,6 +7,7 @@ import io.drover.proto.v1.EnsembleServiceGrpc;
 import io.drover.proto.v1.HistoryServiceGrpc;
 import io.drover.proto.v1.HostCheckServiceGrpc;
 import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.IntegrationServiceGrpc;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
@@ -88,7 +88,9 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getAddRuleMethod(),
                 ClusterServiceGrpc.getRemoveRuleMethod(),
                 ClusterServiceGrpc.getSetRackMethod(),
-                ClusterServiceGrpc.getRemoveRackMethod(), ClusterServiceGrpc.getSetIntegrationMethod(), ClusterServiceGrpc.getRemoveIntegrationMethod(),
+                ClusterServiceGrpc.getRemoveRackMethod(),
+                ClusterServiceGrpc.getSetIntegrationMethod(),
+                ClusterServiceGrpc.getRemoveIntegrationMethod(),
                 ClusterServiceGrpc.getAddVmMethod(),
                 ClusterServiceGrpc.getRemoveVmMethod(),
                 ClusterServiceGrpc.getKeepVmMethod(),
@@ -127,7 +129,9 @@ public final class MethodRoles {
                 ScratchServiceGrpc.getDigestMethod(),
                 ScratchServiceGrpc.getEndMethod(),
                 ScratchServiceGrpc.getGetResultsMethod(),
-                IntegrationServiceGrpc.getExchangeKeysMethod(), IntegrationServiceGrpc.getGetSerialNumberMethod(), LeaseServiceGrpc.getRenewMethod(),
+                IntegrationServiceGrpc.getExchangeKeysMethod(),
+                IntegrationServiceGrpc.getGetSerialNumberMethod(),
+                LeaseServiceGrpc.getRenewMethod(),
                 LeaseServiceGrpc.getRevokeMethod(),
                 LeaseServiceGrpc.getAnnounceMethod(),
                 MigrationServiceGrpc.getMigrateMethod(),

@@ -48,7 +48,8 @@ public final class BackupFile {
                 .filter(setting -> !setting.getValue().equals(setting.getDefaultValue()))
                 .forEach(setting -> backup.putSettings(setting.getName(), setting.getValue()));
         config.getRulesList().forEach(rule -> backup.addRules(rule.getRule()));
-        backup.addAllRacks(config.getRacksList()); backup.addAllIntegrations(config.getIntegrationsList());
+        backup.addAllRacks(config.getRacksList());
+        backup.addAllIntegrations(config.getIntegrationsList());
         for (VmStatus vm : status.getVmsList()) {
             backup.addVms(vm.getSpec());
             if (vm.getDesired() == DesiredState.DESIRED_STATE_OFF) {

@@ -39,7 +39,10 @@ public final class BackupCommand extends BaseCommand.Client {
                     "there is no coordinator",
                     "drover status");
         }
-        return BackupFile.of(status, client.read(stub -> stub.getConfig(GetConfigRequest.newBuilder().setForBackup(true).build())));
+        return BackupFile.of(
+                status,
+                client.read(stub -> stub.getConfig(
+                        GetConfigRequest.newBuilder().setForBackup(true).build())));
     }
 
     static boolean isInSafeMode(GetStatusResponse status) {

@@ -24,30 +24,42 @@ import io.drover.tls.Pem;
 import java.io.IOException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
+import java.security.cert.X509Certificate;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import java.security.cert.X509Certificate;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** {@code drover integration}. */
-@Command(name = "integration", description = "Sets up BMCs, email, webhooks and domain logins for all hosts.",
-        subcommands = {IntegrationCommand.ListAll.class, IntegrationCommand.SetUp.class, IntegrationCommand.RunTest.class, IntegrationCommand.Remove.class})
+@Command(
+        name = "integration",
+        description = "Sets up BMCs, email, webhooks and domain logins for all hosts.",
+        subcommands = {
+            IntegrationCommand.ListAll.class,
+            IntegrationCommand.SetUp.class,
+            IntegrationCommand.RunTest.class,
+            IntegrationCommand.Remove.class
+        })
 public final class IntegrationCommand {
     static String title(IntegrationRecord integration) {
         return integration.getType() + " " + integration.getName();
     }
 
     /** {@code drover integration list}. */
-    @Command(name = "list", description = "Lists the integrations, without their secrets. Entries in agent.yaml are not listed.")
+    @Command(
+            name = "list",
+            description = "Lists the integrations, without their secrets. Entries in agent.yaml are not listed.")
     static final class ListAll extends BaseCommand.Client {
         @Override
         protected ExitCode run(ClusterClient client) {
-            List<IntegrationRecord> all = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance())).getIntegrationsList();
-            Table table = new Table().column("TYPE").column("NAME").column("SECRETS").column("SETTINGS");
-            all.forEach(each -> table.row(each.getType(), each.getName(), String.join(", ", each.getSecretNamesList()), settings(each)));
+            List<IntegrationRecord> all = client.read(stub -> stub.getConfig(GetConfigRequest.getDefaultInstance()))
+                    .getIntegrationsList();
+            Table table =
+                    new Table().column("TYPE").column("NAME").column("SECRETS").column("SETTINGS");
+            all.forEach(each -> table.row(
+                    each.getType(), each.getName(), String.join(", ", each.getSecretNamesList()), settings(each)));
             Printer printer = program().printer();
             printer.print(() -> ProtoJson.array(all), () -> table.lines(printer.colours()));
             return ExitCode.DONE;
@@ -66,11 +78,21 @@ public final class IntegrationCommand {
         @Parameters(index = "0", paramLabel = "TYPE", description = "bmc, email, webhook or domain.")
         String type = "";
 
-        @Parameters(index = "1", paramLabel = "NAME", description = "The host of a BMC, a name for a notification target, or the DNS name of a domain.")
+        @Parameters(
+                index = "1",
+                paramLabel = "NAME",
+                description = "The host of a BMC, a name for a notification target, or the DNS name of a domain.")
         String name = "";
 
         final SetIntegrationResponse send(ClusterClient client, SetIntegrationRequest.Builder request, boolean isDry) {
-            return write(client, (stub, context) -> stub.setIntegration(request.setContext(context).setType(type).setName(name).build()), isDry, WITH_HOSTS);
+            return write(
+                    client,
+                    (stub, context) -> stub.setIntegration(request.setContext(context)
+                            .setType(type)
+                            .setName(name)
+                            .build()),
+                    isDry,
+                    WITH_HOSTS);
         }
 
         final ExitCode finish(ClusterClient client, String verb, SetIntegrationRequest.Builder request) {
@@ -84,24 +106,39 @@ public final class IntegrationCommand {
     }
 
     /** {@code drover integration set}. */
-    @Command(name = "set", description = {
-        "Tests an integration, and adds or changes it if the test passes. A new address requires the secrets again.",
-        "A BMC without 'fingerprint' or 'caFile' shows its certificate's fingerprint for confirmation."})
+    @Command(
+            name = "set",
+            description = {
+                "Tests an integration, and adds or changes it if the test passes. A new address requires the secrets again.",
+                "A BMC without 'fingerprint' or 'caFile' shows its certificate's fingerprint for confirmation."
+            })
     static final class SetUp extends OfOne {
-        @Parameters(index = "2..*", paramLabel = "KEY=VALUE", description = "The settings to change; an empty value removes one."
-            + " bmc: url, user. email: server, from, to, user, encryption. domain: administrators, operators, viewers."
-            + " The command reads passwordFile, urlFile, tokenFile and caFile on this computer. docs/integrations.md lists all keys.")
+        @Parameters(
+                index = "2..*",
+                paramLabel = "KEY=VALUE",
+                description =
+                        "The settings to change; an empty value removes one."
+                                + " bmc: url, user. email: server, from, to, user, encryption. domain: administrators, operators, viewers."
+                                + " The command reads passwordFile, urlFile, tokenFile and caFile on this computer. docs/integrations.md lists all keys.")
         private List<String> settings = List.of();
 
-        @Option(names = "--ask", split = ",", paramLabel = "SECRET",
-                description = "Prompt for a secret, or read it from standard input: password, or a webhook's url or token.")
+        @Option(
+                names = "--ask",
+                split = ",",
+                paramLabel = "SECRET",
+                description =
+                        "Prompt for a secret, or read it from standard input: password, or a webhook's url or token.")
         private List<String> asked = List.of();
 
         @Override
         protected ExitCode run(ClusterClient client) {
             SetIntegrationRequest.Builder request = request();
-            if (request.getSecretsMap().values().stream().anyMatch(secret -> !secret.isEmpty()) && !client.hasCredentials()) {
-                throw CommandException.of(ExitCode.REFUSED, "nothing was sent", "secrets need a secured cluster and an administrator's credentials",
+            if (request.getSecretsMap().values().stream().anyMatch(secret -> !secret.isEmpty())
+                    && !client.hasCredentials()) {
+                throw CommandException.of(
+                        ExitCode.REFUSED,
+                        "nothing was sent",
+                        "secrets need a secured cluster and an administrator's credentials",
                         "secure the cluster as SECURITY.md describes, or use agent.yaml");
             }
             if (!isDryRun() && program().isAnsweredFor()) {
@@ -123,26 +160,38 @@ public final class IntegrationCommand {
             SetIntegrationRequest.Builder request = SetIntegrationRequest.newBuilder();
             try {
                 List<String> secrets = IntegrationType.named(type).secretKeys();
-                for (Map.Entry<String, String> setting : SettingArguments.of(settings).entrySet()) {
+                for (Map.Entry<String, String> setting :
+                        SettingArguments.of(settings).entrySet()) {
                     put(request, secrets, setting.getKey(), setting.getValue());
                 }
                 return request.putAllSecrets(Surroundings.askSecrets(asked));
             } catch (IOException | IllegalArgumentException e) {
-                throw CommandException.of(ExitCode.USAGE, "nothing was sent",
-                    (e instanceof NoSuchFileException ? "there is no file " : "") + e.getMessage(), "drover integration set --help");
+                throw CommandException.of(
+                        ExitCode.USAGE,
+                        "nothing was sent",
+                        (e instanceof NoSuchFileException ? "there is no file " : "") + e.getMessage(),
+                        "drover integration set --help");
             }
         }
 
-        private static void put(SetIntegrationRequest.Builder request, List<String> secrets, String typed, String value) throws IOException {
+        private static void put(SetIntegrationRequest.Builder request, List<String> secrets, String typed, String value)
+                throws IOException {
             String key = typed.replaceFirst("(?i)-?file$", "");
             boolean isFile = !key.equals(typed) && !value.isEmpty();
             if (Words.find(key, secrets).isPresent()) {
                 if (!isFile && !value.isEmpty()) {
-                    throw new IllegalArgumentException("others can read a command line (expected: --ask " + key + ", or " + key + "File=FILE)");
+                    throw new IllegalArgumentException(
+                            "others can read a command line (expected: --ask " + key + ", or " + key + "File=FILE)");
                 }
                 request.putSecrets(key, isFile ? SecretText.read(Path.of(value)) : "");
             } else if (key.equalsIgnoreCase("ca")) {
-                request.putValues(key, isFile ? Pem.format(CaFiles.read(Path.of(value)).stream().map(X509Certificate.class::cast).toList()) : value);
+                request.putValues(
+                        key,
+                        isFile
+                                ? Pem.format(CaFiles.read(Path.of(value)).stream()
+                                        .map(X509Certificate.class::cast)
+                                        .toList())
+                                : value);
             } else {
                 request.putValues(typed, value);
             }
@@ -150,7 +199,9 @@ public final class IntegrationCommand {
     }
 
     /** {@code drover integration test}. */
-    @Command(name = "test", description = "Tests an integration from the coordinator. It never switches a host's power.")
+    @Command(
+            name = "test",
+            description = "Tests an integration from the coordinator. It never switches a host's power.")
     static final class RunTest extends OfOne {
         @Override
         protected ExitCode run(ClusterClient client) {
@@ -163,8 +214,14 @@ public final class IntegrationCommand {
     static final class Remove extends OfOne {
         @Override
         protected ExitCode run(ClusterClient client) {
-            return carryOutChange(client, "remove " + type + " " + name,
-                    (stub, context) -> stub.removeIntegration(RemoveIntegrationRequest.newBuilder().setContext(context).setType(type).setName(name).build()),
+            return carryOutChange(
+                    client,
+                    "remove " + type + " " + name,
+                    (stub, context) -> stub.removeIntegration(RemoveIntegrationRequest.newBuilder()
+                            .setContext(context)
+                            .setType(type)
+                            .setName(name)
+                            .build()),
                     RemoveIntegrationResponse::getEffectsList);
         }
     }

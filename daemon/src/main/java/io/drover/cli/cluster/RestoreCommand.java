@@ -1,7 +1,5 @@
 package io.drover.cli.cluster;
 
-import io.drover.proto.v1.IntegrationRecord;
-import io.drover.proto.v1.SetIntegrationRequest;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.api.backup.BackupFile;
@@ -21,10 +19,12 @@ import io.drover.proto.v1.ClusterServiceGrpc.ClusterServiceBlockingStub;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.IntegrationRecord;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.Rack;
 import io.drover.proto.v1.RequestContext;
 import io.drover.proto.v1.SetConfigRequest;
+import io.drover.proto.v1.SetIntegrationRequest;
 import io.drover.proto.v1.SetRackRequest;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmSpec;
@@ -139,7 +139,10 @@ public final class RestoreCommand extends WriteCommand {
                 .clearNodes()
                 .clearVms()
                 .clearRules()
-                .clearRacks().clearIntegrations().addAllIntegrations(without(backup.getIntegrationsList(), now.getIntegrationsList(), IntegrationCommand::title))
+                .clearRacks()
+                .clearIntegrations()
+                .addAllIntegrations(
+                        without(backup.getIntegrationsList(), now.getIntegrationsList(), IntegrationCommand::title))
                 .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
@@ -177,11 +180,17 @@ public final class RestoreCommand extends WriteCommand {
                                     stub.setRack(request.setContext(context).build()))));
         }
         for (IntegrationRecord integration : missing.getIntegrationsList()) {
- SetIntegrationRequest.Builder request = SetIntegrationRequest.newBuilder().setRestored(integration);
- steps.add(new Step("add " + IntegrationCommand.title(integration), false,
- call(client, (stub, context) -> stub.setIntegration(request.setContext(context).build()))));
- }
- for (AffinityRule rule : missing.getRulesList()) {
+            SetIntegrationRequest.Builder request =
+                    SetIntegrationRequest.newBuilder().setRestored(integration);
+            steps.add(new Step(
+                    "add " + IntegrationCommand.title(integration),
+                    false,
+                    call(
+                            client,
+                            (stub, context) -> stub.setIntegration(
+                                    request.setContext(context).build()))));
+        }
+        for (AffinityRule rule : missing.getRulesList()) {
             AddRuleRequest.Builder request = AddRuleRequest.newBuilder().setRule(rule);
             steps.add(new Step(
                     "add rule " + rule.getName(),

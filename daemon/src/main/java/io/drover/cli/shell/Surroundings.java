@@ -1,16 +1,16 @@
 package io.drover.cli.shell;
 
 import java.io.BufferedReader;
+import java.io.Console;
 import java.io.IOException;
 import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.List;
-import java.io.Console;
 import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.InstantSource;
 import java.time.ZoneId;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
@@ -63,18 +63,21 @@ public record Surroundings(
     }
 
     /** Asks for secrets without showing them. Without a terminal, reads one line of standard input for each. */
- public static Map<String, String> askSecrets(List<String> names) throws IOException {
- Map<String, String> secrets = new HashMap<>();
- Optional<Console> terminal = terminal();
- BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
- for (String name : names) {
- Optional<String> line = terminal.isPresent() ? Optional.ofNullable(terminal.get().readPassword("%s: ", name)).map(String::new) : Optional.ofNullable(input.readLine());
- secrets.put(name, line.orElseThrow(() -> new IOException("no " + name + " was entered")));
- }
- return secrets;
- }
+    public static Map<String, String> askSecrets(List<String> names) throws IOException {
+        Map<String, String> secrets = new HashMap<>();
+        Optional<Console> terminal = terminal();
+        BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+        for (String name : names) {
+            Optional<String> line = terminal.isPresent()
+                    ? Optional.ofNullable(terminal.get().readPassword("%s: ", name))
+                            .map(String::new)
+                    : Optional.ofNullable(input.readLine());
+            secrets.put(name, line.orElseThrow(() -> new IOException("no " + name + " was entered")));
+        }
+        return secrets;
+    }
 
- /** An environment variable, if it is set and not empty. */
+    /** An environment variable, if it is set and not empty. */
     public Optional<String> variable(String name) {
         return Optional.ofNullable(environment.get(name)).filter(value -> !value.isEmpty());
     }

@@ -42,7 +42,8 @@ public final class NotifyCommand {
                         ExitCode.USAGE,
                         "no test message was sent",
                         config + " defines no notification target or log",
-                        "add the section 'notifications', as in agent.example.yaml", "for a target in the cluster's settings: drover integration test TYPE NAME");
+                        "add the section 'notifications', as in agent.example.yaml",
+                        "for a target in the cluster's settings: drover integration test TYPE NAME");
             }
             program()
                     .printer()

@@ -1,13 +1,13 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.settings.TestedHost;
-import io.drover.model.node.NodeHome;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
+import io.drover.model.settings.TestedHost;
 import io.drover.proto.v1.IntegrationRecord;
 import java.util.List;
 import java.util.Set;
+
 /** Converts integrations to and from protobuf. Decoding throws {@link IllegalArgumentException} for an unknown type. */
 public final class IntegrationCodec {
     private IntegrationCodec() {}
@@ -22,7 +22,10 @@ public final class IntegrationCodec {
                 .setName(integration.name())
                 .putAllValues(integration.values())
                 .addAllSecretNames(integration.secretNames())
-                .setEncryptedSecrets(integration.encryptedSecrets()).setHostFolder(integration.host().folder()).addAllHostCards(integration.host().cards()).build();
+                .setEncryptedSecrets(integration.encryptedSecrets())
+                .setHostFolder(integration.host().folder())
+                .addAllHostCards(integration.host().cards())
+                .build();
     }
 
     public static Integrations fromProto(List<IntegrationRecord> messages) {
@@ -30,7 +33,12 @@ public final class IntegrationCodec {
     }
 
     public static Integration fromProto(IntegrationRecord message) {
-        return new Integration(IntegrationType.named(message.getType()), message.getName(), message.getValuesMap(),
-                Set.copyOf(message.getSecretNamesList()), message.getEncryptedSecrets(), new TestedHost(message.getHostFolder(), Set.copyOf(message.getHostCardsList())));
+        return new Integration(
+                IntegrationType.named(message.getType()),
+                message.getName(),
+                message.getValuesMap(),
+                Set.copyOf(message.getSecretNamesList()),
+                message.getEncryptedSecrets(),
+                new TestedHost(message.getHostFolder(), Set.copyOf(message.getHostCardsList())));
     }
 }

@@ -32,7 +32,10 @@ public final class SettingsCodec {
 
     /** Encodes the settings for storage. */
     public static ClusterSettingsRecord toProto(ClusterSettings settings, Provenance provenance) {
-        return toProto(settings).toBuilder().setProvenance(provenance).addAllIntegrations(IntegrationCodec.toProto(settings.integrations())).build();
+        return toProto(settings).toBuilder()
+                .setProvenance(provenance)
+                .addAllIntegrations(IntegrationCodec.toProto(settings.integrations()))
+                .build();
     }
 
     /** Encodes the settings for the wire, with every field set but the integrations. */
@@ -84,7 +87,8 @@ public final class SettingsCodec {
                 .health(HealthPolicy.SETTINGS.with(HealthPolicy.DEFAULTS, HEALTH.read(message.getHealth())))
                 .maintenance(MaintenancePolicy.SETTINGS.with(
                         MaintenancePolicy.DEFAULTS, MAINTENANCE.read(message.getMaintenancePolicy())))
-                .integrations(IntegrationCodec.fromProto(message.getIntegrationsList())).updateHistory(UpdateHistoryCodec.fromProto(message.getUpdateHistory()))
+                .integrations(IntegrationCodec.fromProto(message.getIntegrationsList()))
+                .updateHistory(UpdateHistoryCodec.fromProto(message.getUpdateHistory()))
                 .maintenanceLead(MaintenanceCodec.fromProto(message.getMaintenanceLead()))
                 .maintenanceRun(
                         message.hasMaintenance()

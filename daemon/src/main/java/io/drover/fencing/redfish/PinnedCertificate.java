@@ -32,7 +32,8 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
         }
         byte[] shown = digest(chain[0]);
         if (!MessageDigest.isEqual(shown, sha256)) {
-            throw new OtherCertificateException(HexFormat.of().formatHex(shown), HexFormat.of().formatHex(sha256));
+            throw new OtherCertificateException(
+                    HexFormat.of().formatHex(shown), HexFormat.of().formatHex(sha256));
         }
     }
 
@@ -78,15 +79,15 @@ final class PinnedCertificate extends X509ExtendedTrustManager {
         }
     }
 
-/** The service has shown a certificate other than the pinned one. */
- static final class OtherCertificateException extends CertificateException {
- private static final long serialVersionUID = 1L;
+    /** The service has shown a certificate other than the pinned one. */
+    static final class OtherCertificateException extends CertificateException {
+        private static final long serialVersionUID = 1L;
 
- final String fingerprint;
+        final String fingerprint;
 
- OtherCertificateException(String fingerprint, String expected) {
- super("the service's certificate has the fingerprint " + fingerprint + " (expected: " + expected + ")");
- this.fingerprint = fingerprint;
- }
- }
+        OtherCertificateException(String fingerprint, String expected) {
+            super("the service's certificate has the fingerprint " + fingerprint + " (expected: " + expected + ")");
+            this.fingerprint = fingerprint;
+        }
+    }
 }

@@ -1,8 +1,5 @@
 package io.drover.fencing.redfish;
 
-import io.drover.fencing.Secret;
-import java.net.URI;
-import java.util.function.Supplier;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.drover.config.FencingConfig;
@@ -11,14 +8,17 @@ import io.drover.fencing.FencingDevice;
 import io.drover.fencing.FencingException;
 import io.drover.fencing.PasswordFile;
 import io.drover.fencing.PowerReading;
+import io.drover.fencing.Secret;
 import io.drover.model.node.HostFinding;
 import io.drover.model.node.PowerState;
+import java.net.URI;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,33 +49,36 @@ public final class RedfishDevice implements FencingDevice {
     /** Creates the device without connecting. */
     public RedfishDevice(FencingConfig.Redfish config) {
         this(config, new PasswordFile(config.passwordFile())::read);
- }
+    }
 
- /** Creates a device whose password does not come from its file. */
- public RedfishDevice(FencingConfig.Redfish config, Supplier<Secret> password) {
- this.config = config; this.password = password;
+    /** Creates a device whose password does not come from its file. */
+    public RedfishDevice(FencingConfig.Redfish config, Supplier<Secret> password) {
+        this.config = config;
+        this.password = password;
         connection = new ServiceConnection(config.url(), config.trust());
         login = new Login(connection, config.user());
     }
 
     /**
- * Returns the SHA-256 of a service's certificate, as 64 hexadecimal digits. It ends the handshake, and so sends nothing.
- *
- * @throws FencingException if the service shows none
- */
- public static String fingerprintOf(URI url, FencingDeadline deadline) {
- try {
- new ServiceConnection(url, FencingConfig.Trust.Fingerprint.NOBODY).root(deadline);
- } catch (FencingException e) {
- for (Throwable cause = e; cause != null; cause = cause.getCause()) {
- if (cause instanceof PinnedCertificate.OtherCertificateException other) { return other.fingerprint; }
- }
- throw e;
- }
- throw new AssertionError("a certificate has a digest of zeros");
- }
+     * Returns the SHA-256 of a service's certificate, as 64 hexadecimal digits. It ends the handshake, and so sends nothing.
+     *
+     * @throws FencingException if the service shows none
+     */
+    public static String fingerprintOf(URI url, FencingDeadline deadline) {
+        try {
+            new ServiceConnection(url, FencingConfig.Trust.Fingerprint.NOBODY).root(deadline);
+        } catch (FencingException e) {
+            for (Throwable cause = e; cause != null; cause = cause.getCause()) {
+                if (cause instanceof PinnedCertificate.OtherCertificateException other) {
+                    return other.fingerprint;
+                }
+            }
+            throw e;
+        }
+        throw new AssertionError("a certificate has a digest of zeros");
+    }
 
- @Override
+    @Override
     public String name() {
         return "redfish " + config.url();
     }

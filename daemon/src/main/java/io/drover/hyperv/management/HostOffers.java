@@ -56,9 +56,12 @@ public record HostOffers(
         return property(calls, "Win32_ComputerSystem", "Name");
     }
 
-    static String serialNumber(HostCalls calls) { return property(calls, "Win32_ComputerSystemProduct", "IdentifyingNumber").strip(); }
+    static String serialNumber(HostCalls calls) {
+        return property(calls, "Win32_ComputerSystemProduct", "IdentifyingNumber")
+                .strip();
+    }
 
-private static String property(HostCalls calls, String type, String name) {
+    private static String property(HostCalls calls, String type, String name) {
         return first(calls.list("the host's " + name, query(type, name)), name);
     }
 

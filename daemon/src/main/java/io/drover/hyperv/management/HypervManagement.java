@@ -128,9 +128,11 @@ public final class HypervManagement implements HostManagement {
     }
 
     @Override
- public String serialNumber() { return HostOffers.serialNumber(calls); }
+    public String serialNumber() {
+        return HostOffers.serialNumber(calls);
+    }
 
-@Override
+    @Override
     public void lookCloser() {
         // A stale registration names disks that another host has open, and reading them would weaken its SMB lease.
         Set<String> ofOthers = lastPoll.get().stream()

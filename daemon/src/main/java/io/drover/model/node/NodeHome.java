@@ -35,11 +35,11 @@ public record NodeHome(String folder, SortedSet<String> cards, String grpcAddres
      * earlier process has exited.
      */
     public boolean hasReplaced(NodeHome earlier) {
- return hasMostOf(earlier.cards) && grpcAddress.equals(earlier.grpcAddress) && !grpcAddress.endsWith(ANY_PORT);
- }
+        return hasMostOf(earlier.cards) && grpcAddress.equals(earlier.grpcAddress) && !grpcAddress.endsWith(ANY_PORT);
+    }
 
- /** Returns whether this is still the same installation on the same server, at whatever address. */
- public boolean isSameHostAs(TestedHost earlier) {
+    /** Returns whether this is still the same installation on the same server, at whatever address. */
+    public boolean isSameHostAs(TestedHost earlier) {
         return folder.equals(earlier.folder()) && (earlier.cards().isEmpty() || hasMostOf(earlier.cards()));
     }
 
@@ -47,7 +47,7 @@ public record NodeHome(String folder, SortedSet<String> cards, String grpcAddres
         return new TestedHost(folder, cards);
     }
 
- private boolean hasMostOf(Set<String> earlier) {
+    private boolean hasMostOf(Set<String> earlier) {
         Set<String> kept = new TreeSet<>(earlier);
         kept.retainAll(cards);
         // A single NIC may have moved between hosts, or a single address been copied with a virtual switch.

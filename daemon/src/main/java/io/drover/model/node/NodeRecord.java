@@ -1,12 +1,12 @@
 package io.drover.model.node;
 
-import io.drover.model.settings.Integration;
-import io.drover.model.settings.IntegrationType;
-import io.drover.model.settings.Integrations;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.Purpose;
+import io.drover.model.settings.Integration;
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;

@@ -94,7 +94,8 @@ public record ClusterSettings(
         @Setting.Group MaintenancePolicy maintenance,
         Optional<Maintenance> maintenanceRun,
         MaintenanceLead maintenanceLead,
-        UpdateHistory updateHistory, Integrations integrations) {
+        UpdateHistory updateHistory,
+        Integrations integrations) {
 
     public static final SettingTable<ClusterSettings> SETTINGS = new SettingTable<>(ClusterSettings.class, "");
 
@@ -116,7 +117,8 @@ public record ClusterSettings(
             MaintenancePolicy.DEFAULTS,
             Optional.empty(),
             MaintenanceLead.NONE,
-            UpdateHistory.NONE, Integrations.NONE);
+            UpdateHistory.NONE,
+            Integrations.NONE);
 
     /** How long a guest that keeps using its disks may take to shut down. */
     public static final Duration LONGEST_SHUTDOWN = Duration.ofHours(1);
@@ -201,10 +203,10 @@ public record ClusterSettings(
     }
 
     public ClusterSettings withIntegrations(Integrations integrations) {
- return ClusterSettingsBuilder.builder(this).integrations(integrations).build();
- }
+        return ClusterSettingsBuilder.builder(this).integrations(integrations).build();
+    }
 
- public ClusterSettings withRules(List<AffinityRule> rules) {
+    public ClusterSettings withRules(List<AffinityRule> rules) {
         return ClusterSettingsBuilder.builder(this).rules(rules).build();
     }
 

@@ -1,6 +1,5 @@
 package io.drover.model.settings;
 
-import io.drover.model.node.NodeHome;
 import java.util.Collections;
 import java.util.Map;
 import java.util.Set;
@@ -8,6 +7,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /**
  * An outside service that is set up once for all nodes.
  *
@@ -16,8 +16,13 @@ import java.util.stream.Stream;
  * @param encryptedSecrets empty if it has none
  * @param host the host that a BMC was tested for; otherwise {@link TestedHost#NONE}
  */
-public record Integration(IntegrationType type, String name, Map<String, String> values, Set<String> secretNames,
-        String encryptedSecrets, TestedHost host) {
+public record Integration(
+        IntegrationType type,
+        String name,
+        Map<String, String> values,
+        Set<String> secretNames,
+        String encryptedSecrets,
+        TestedHost host) {
     public Integration {
         values = Collections.unmodifiableMap(new TreeMap<>(values));
         secretNames = Collections.unmodifiableSet(new TreeSet<>(secretNames));

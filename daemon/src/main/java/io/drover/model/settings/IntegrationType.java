@@ -3,6 +3,7 @@ package io.drover.model.settings;
 import io.drover.model.text.Words;
 import java.util.List;
 import java.util.stream.Stream;
+
 /** The kinds of {@link Integration}, and the settings that each takes. None of them names a program or a file. */
 public enum IntegrationType {
     /** A host's Redfish service. */
@@ -29,7 +30,16 @@ public enum IntegrationType {
     public List<String> connectionKeys() {
         return switch (this) {
             case BMC -> List.of("url", "user", "fingerprint", "ca");
-            case EMAIL -> List.of("server", "encryption", "user", "ca", "proxy", "oauth.tokenUrl", "oauth.clientId", "oauth.scope");
+            case EMAIL ->
+                List.of(
+                        "server",
+                        "encryption",
+                        "user",
+                        "ca",
+                        "proxy",
+                        "oauth.tokenUrl",
+                        "oauth.clientId",
+                        "oauth.scope");
             case WEBHOOK -> List.of("ca", "proxy");
             case DOMAIN -> List.of("servers", "ca");
         };

@@ -1,6 +1,5 @@
 package io.drover.model.settings;
 
-import io.drover.model.node.NodeRecord;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -8,6 +7,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+
 /** The cluster's integrations, each under its {@link Integration#title}. */
 public record Integrations(Map<String, Integration> byTitle) {
     public static final Integrations NONE = new Integrations(Map.of());
@@ -23,7 +23,8 @@ public record Integrations(Map<String, Integration> byTitle) {
     }
 
     public static Integrations of(Stream<Integration> all) {
-        return new Integrations(all.collect(Collectors.toMap(Integration::title, each -> each, (earlier, later) -> later)));
+        return new Integrations(
+                all.collect(Collectors.toMap(Integration::title, each -> each, (earlier, later) -> later)));
     }
 
     /** Returns them by type and name. */
@@ -47,21 +48,32 @@ public record Integrations(Map<String, Integration> byTitle) {
     public Integrations with(Integration added) {
         without(added).stream().forEach(other -> requireCompatible(added, other));
         Integrations next = of(Stream.concat(stream(), Stream.of(added)));
-        require(next.stream().filter(each -> each.type().isNotified()).count() <= TARGETS_MAX,
+        require(
+                next.stream().filter(each -> each.type().isNotified()).count() <= TARGETS_MAX,
                 "a cluster has at most " + TARGETS_MAX + " notification targets");
-        require(next.stream().mapToInt(each -> each.binding().length() + each.encryptedSecrets().length()).sum() <= CHARACTERS_MAX,
+        require(
+                next.stream()
+                                .mapToInt(each -> each.binding().length()
+                                        + each.encryptedSecrets().length())
+                                .sum()
+                        <= CHARACTERS_MAX,
                 "all integrations together have at most " + CHARACTERS_MAX + " characters; use agent.yaml for more");
         return next;
     }
 
     private static void requireCompatible(Integration added, Integration other) {
-        require(added.type() != IntegrationType.DOMAIN || other.type() != IntegrationType.DOMAIN,
+        require(
+                added.type() != IntegrationType.DOMAIN || other.type() != IntegrationType.DOMAIN,
                 "a cluster has one domain; remove " + other.name() + " first");
-        require(!added.type().isNotified() || !other.type().isNotified() || !added.name().equals(other.name()),
+        require(
+                !added.type().isNotified()
+                        || !other.type().isNotified()
+                        || !added.name().equals(other.name()),
                 "the name is taken by " + other.title());
         for (String key : List.of("serial", "uuid")) {
             String value = added.values().get(key);
-            require(value == null || !value.equalsIgnoreCase(other.values().get(key)),
+            require(
+                    value == null || !value.equalsIgnoreCase(other.values().get(key)),
                     other.title() + " has the same " + key + ", so it would not tell the servers apart");
         }
     }

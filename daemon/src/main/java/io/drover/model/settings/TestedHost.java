@@ -3,6 +3,7 @@ package io.drover.model.settings;
 import java.util.Collections;
 import java.util.Set;
 import java.util.TreeSet;
+
 /**
  * The host that a BMC was tested for.
  *

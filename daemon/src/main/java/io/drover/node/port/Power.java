@@ -1,19 +1,21 @@
 package io.drover.node.port;
 
-import io.drover.model.settings.Integration;
-import java.util.Optional;
 import io.drover.model.NodeId;
 import io.drover.model.node.PowerState;
+import io.drover.model.settings.Integration;
 import java.util.Collection;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The fencing devices of other nodes. A faulty device yields {@code UNKNOWN} rather than a failure. */
 public interface Power {
     /** Returns the nodes that have a device now. */
- Collection<NodeId> nodes();
+    Collection<NodeId> nodes();
 
- /** Returns the cluster setting that a node's device was made from; empty if agent.yaml has the device. */
- default Optional<Integration> settingOf(NodeId node) { return Optional.empty(); }
+    /** Returns the cluster setting that a node's device was made from; empty if agent.yaml has the device. */
+    default Optional<Integration> settingOf(NodeId node) {
+        return Optional.empty();
+    }
 
     /** Reads a node's power state from its device. */
     CompletionStage<Reading> read(NodeId node);

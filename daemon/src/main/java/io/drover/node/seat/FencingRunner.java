@@ -1,8 +1,5 @@
 package io.drover.node.seat;
 
-import io.drover.engine.coordinator.view.NodeView;
-import io.drover.model.node.PowerState;
-import io.drover.model.settings.Integration;
 import io.drover.engine.coordinator.failover.EvidenceCollector;
 import io.drover.engine.coordinator.failover.FencingDuties;
 import io.drover.engine.coordinator.failover.FencingDuty;
@@ -15,9 +12,11 @@ import io.drover.model.event.Grounds;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.LeaseState;
+import io.drover.model.node.PowerState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.report.NodeReport;
 import io.drover.model.report.ObservationOrder;
+import io.drover.model.settings.Integration;
 import io.drover.node.lease.VoterAccess;
 import io.drover.node.port.Irreversible;
 import io.drover.node.port.Log;
@@ -68,8 +67,8 @@ public final class FencingRunner {
     private ObservationPlan observations = ObservationPlan.NONE;
     private boolean hasHeldLease;
 
- /** The devices that may be used, each with its {@link Power#settingOf}. */
- private Map<NodeId, Optional<Integration>> devices = Map.of();
+    /** The devices that may be used, each with its {@link Power#settingOf}. */
+    private Map<NodeId, Optional<Integration>> devices = Map.of();
 
     /** When this node was last without the lease that it once held, by the loop's clock. */
     private Optional<Instant> leaseLostAt = Optional.empty();
@@ -115,34 +114,39 @@ public final class FencingRunner {
     /** Returns the view with all evidence added. */
     ClusterView seen(ClusterView view) {
         followDevices(view);
- return collector.seen(view);
+        return collector.seen(view);
     }
 
- /**
- * The agent's copy of a BMC setting may be outdated, or be for an earlier host of that name. So it counts only while
- * the view agrees, and what it has reported is discarded with it.
- */
- private void followDevices(ClusterView view) {
- Map<NodeId, Optional<Integration>> next = new HashMap<>();
- for (NodeId node : power.nodes()) {
- Optional<Integration> setting = power.settingOf(node);
- if (setting.isEmpty() || setting.equals(view.node(node).flatMap(found -> found.record().bmcIn(view.settings().integrations())))) {
- next.put(node, setting);
- }
- }
- if (!next.equals(devices)) {
- devices.forEach((node, before) -> {
- if (!before.equals(next.get(node))) { collector.power(node, view.now(), PowerState.UNKNOWN); }
- });
- devices = next;
- collector.fenceableAre(next.keySet());
- }
- }
+    /**
+     * The agent's copy of a BMC setting may be outdated, or be for an earlier host of that name. So it counts only while
+     * the view agrees, and what it has reported is discarded with it.
+     */
+    private void followDevices(ClusterView view) {
+        Map<NodeId, Optional<Integration>> next = new HashMap<>();
+        for (NodeId node : power.nodes()) {
+            Optional<Integration> setting = power.settingOf(node);
+            if (setting.isEmpty()
+                    || setting.equals(view.node(node)
+                            .flatMap(found ->
+                                    found.record().bmcIn(view.settings().integrations())))) {
+                next.put(node, setting);
+            }
+        }
+        if (!next.equals(devices)) {
+            devices.forEach((node, before) -> {
+                if (!before.equals(next.get(node))) {
+                    collector.power(node, view.now(), PowerState.UNKNOWN);
+                }
+            });
+            devices = next;
+            collector.fenceableAre(next.keySet());
+        }
+    }
 
- /** Returns what a reading proves, which is nothing if the device that was asked may no longer be used. */
- private PowerState stateOf(NodeId node, Optional<Integration> asked, Power.Reading reading) {
- return asked.equals(devices.get(node)) ? reading.state() : PowerState.UNKNOWN;
- }
+    /** Returns what a reading proves, which is nothing if the device that was asked may no longer be used. */
+    private PowerState stateOf(NodeId node, Optional<Integration> asked, Power.Reading reading) {
+        return asked.equals(devices.get(node)) ? reading.state() : PowerState.UNKNOWN;
+    }
 
     /**
      * Proposes restoring the voter set the nodes use if the records have an older one or none. The records were lost in
@@ -249,7 +253,7 @@ public final class FencingRunner {
                 "its fencing device is told to power it on again, because the cluster powered it off"));
         Instant sentAt = time.instant();
         Optional<Integration> device = power.settingOf(node);
-when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
+        when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
             collector.power(node, sentAt, stateOf(node, device, reading));
             log.detail(() -> "powering on " + node + ": " + reading.state() + " (" + reading.words() + ")");
         });
@@ -261,7 +265,8 @@ when(question, () -> POWER_ON_PAUSE, power.switchOn(node), reading -> {
             return;
         }
         Instant sentAt = time.instant();
-        asking.powerAsked(node, sentAt); Optional<Integration> device = power.settingOf(node);
+        asking.powerAsked(node, sentAt);
+        Optional<Integration> device = power.settingOf(node);
         when(question, () -> asking.isOrderedOff(node) ? ORDERED_PAUSE : POWER_PAUSE, ask.get(), reading -> {
             asking.power(node, sentAt, stateOf(node, device, reading));
             log.detail(() -> "fencing " + node + ": " + reading.state() + " (" + reading.words() + ")");

@@ -6,6 +6,8 @@ import io.drover.fencing.PowerReading;
 import io.drover.model.NodeId;
 import io.drover.model.node.PowerState;
 import io.drover.model.settings.Integration;
+import io.drover.node.port.Failures;
+import io.drover.node.port.Power;
 import io.drover.runtime.process.Workers;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,8 +16,6 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
-import io.drover.node.port.Power;
-import io.drover.node.port.Failures;
 
 /** Calls fencing devices on workers. Use it on the node's loop, so that no device changes between a check and its use. */
 public final class HostPower implements Power {
@@ -46,11 +46,15 @@ public final class HostPower implements Power {
     }
 
     private void listNodes() {
-        nodes = Stream.concat(ofFile.nodes().stream(), ofCluster.keySet().stream()).sorted().toList();
+        nodes = Stream.concat(ofFile.nodes().stream(), ofCluster.keySet().stream())
+                .sorted()
+                .toList();
     }
 
     @Override
-    public Collection<NodeId> nodes() { return nodes; }
+    public Collection<NodeId> nodes() {
+        return nodes;
+    }
 
     @Override
     public Optional<Integration> settingOf(NodeId node) {
@@ -58,20 +62,31 @@ public final class HostPower implements Power {
     }
 
     @Override
-    public CompletionStage<Reading> read(NodeId node) { return ask(node, FencingDevices::read); }
+    public CompletionStage<Reading> read(NodeId node) {
+        return ask(node, FencingDevices::read);
+    }
 
     @Override
-    public CompletionStage<Reading> test(NodeId node) { return ask(node, FencingDevices::test); }
+    public CompletionStage<Reading> test(NodeId node) {
+        return ask(node, FencingDevices::test);
+    }
 
     @Override
-    public CompletionStage<Reading> switchOn(NodeId node) { return ask(node, FencingDevices::powerOn); }
+    public CompletionStage<Reading> switchOn(NodeId node) {
+        return ask(node, FencingDevices::powerOn);
+    }
 
     @Override
-    public CompletionStage<Reading> switchOff(NodeId node) { return ask(node, FencingDevices::powerOff); }
+    public CompletionStage<Reading> switchOff(NodeId node) {
+        return ask(node, FencingDevices::powerOff);
+    }
 
     private CompletionStage<Reading> ask(NodeId node, BiFunction<FencingDevices, NodeId, PowerReading> question) {
-        FencingDevices devices = Optional.ofNullable(ofCluster.get(node)).map(Bmc::device).orElse(ofFile);
-        return workers.call(() -> question.apply(devices, node)).thenApply(HostPower::reading).exceptionally(HostPower::unknown);
+        FencingDevices devices =
+                Optional.ofNullable(ofCluster.get(node)).map(Bmc::device).orElse(ofFile);
+        return workers.call(() -> question.apply(devices, node))
+                .thenApply(HostPower::reading)
+                .exceptionally(HostPower::unknown);
     }
 
     private static Reading reading(PowerReading found) {

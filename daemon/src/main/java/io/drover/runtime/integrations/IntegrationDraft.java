@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+
 /** An integration while a request changes it. Mistakes throw {@link IllegalArgumentException}, which quotes no secret. */
 final class IntegrationDraft {
     final IntegrationType type;
@@ -34,7 +35,8 @@ final class IntegrationDraft {
             String key = known(typed, type.keys(), "setting");
             values.put(key, key.equals("ca") && !text.isBlank() ? certificates(text) : line(key, text.strip()));
             if (Set.of("url", "server", "proxy").contains(key) && text.contains("@")) {
-                throw new IllegalArgumentException(key + ": has a user or a password in it (expected: only the address)");
+                throw new IllegalArgumentException(
+                        key + ": has a user or a password in it (expected: only the address)");
             }
         });
         newSecrets.forEach((typed, text) -> {
@@ -46,7 +48,9 @@ final class IntegrationDraft {
     /** Keeps what the request has not changed. Stored secrets never go to another receiver. */
     void inherit(Integration before, IntegrationFiles files) {
         before.values().forEach(values::putIfAbsent);
-        List<String> kept = before.secretNames().stream().filter(key -> !secrets.containsKey(key)).toList();
+        List<String> kept = before.secretNames().stream()
+                .filter(key -> !secrets.containsKey(key))
+                .toList();
         if (kept.isEmpty()) {
             return;
         }
@@ -87,12 +91,15 @@ final class IntegrationDraft {
     }
 
     private String known(String typed, List<String> keys, String what) {
-        return Words.find(typed, keys).orElseThrow(() -> new IllegalArgumentException(
-                "'" + Printable.line(typed) + "' is not a " + what + " of the type " + type.word() + " (expected: " + (keys.isEmpty() ? "none" : String.join(", ", keys)) + ")"));
+        return Words.find(typed, keys)
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "'" + Printable.line(typed) + "' is not a " + what + " of the type " + type.word()
+                                + " (expected: " + (keys.isEmpty() ? "none" : String.join(", ", keys)) + ")"));
     }
 
     private static String line(String key, String text) {
-        if (text.length() > Limits.TEXT || text.chars().anyMatch(each -> each != '\t' && Character.isISOControl(each))) {
+        if (text.length() > Limits.TEXT
+                || text.chars().anyMatch(each -> each != '\t' && Character.isISOControl(each))) {
             throw new IllegalArgumentException(key + ": is not one line of at most " + Limits.TEXT + " characters");
         }
         return text;

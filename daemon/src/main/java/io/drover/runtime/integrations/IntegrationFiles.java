@@ -1,5 +1,6 @@
 package io.drover.runtime.integrations;
 
+import com.google.protobuf.TextFormat;
 import io.drover.config.AgentConfig;
 import io.drover.config.IntegrationReader;
 import io.drover.config.TlsConfig;
@@ -17,7 +18,6 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
-import com.google.protobuf.TextFormat;
 
 /**
  * What a node keeps on disk to use the integrations, also after a restart without ZooKeeper. Methods block. Thread-safe.
@@ -29,30 +29,45 @@ public record IntegrationFiles(Path folder, SecretKeys keys) {
 
     public static IntegrationFiles of(AgentConfig config) {
         Path folder = config.dataDirectory().resolve("integrations");
-        return new IntegrationFiles(folder, new SecretKeys(config.tls().map(TlsConfig::folder).orElse(new TlsFolder(folder)).secretKeys()));
+        return new IntegrationFiles(
+                folder,
+                new SecretKeys(config.tls()
+                        .map(TlsConfig::folder)
+                        .orElse(new TlsFolder(folder))
+                        .secretKeys()));
     }
 
     /** Returns none if the copy is missing or damaged. */
     Integrations lastKnown() {
         try {
-            return IntegrationCodec.fromProto(TextFormat.parse(Files.readString(folder.resolve(COPY)), ClusterSettingsRecord.class).getIntegrationsList());
+            return IntegrationCodec.fromProto(
+                    TextFormat.parse(Files.readString(folder.resolve(COPY)), ClusterSettingsRecord.class)
+                            .getIntegrationsList());
         } catch (IOException | IllegalArgumentException e) {
             return Integrations.NONE;
         }
     }
 
     void keep(Integrations integrations) throws IOException {
-        write(COPY, TextFormat.printer().printToString(ClusterSettingsRecord.newBuilder().addAllIntegrations(IntegrationCodec.toProto(integrations))));
+        write(
+                COPY,
+                TextFormat.printer()
+                        .printToString(ClusterSettingsRecord.newBuilder()
+                                .addAllIntegrations(IntegrationCodec.toProto(integrations))));
     }
 
     /** Throws like {@link SecretKeys#decrypt}. */
     Map<String, String> secretsOf(Integration integration) throws IOException {
-        return integration.secretNames().isEmpty() ? Map.of() : keys.decrypt(integration.encryptedSecrets(), integration.binding());
+        return integration.secretNames().isEmpty()
+                ? Map.of()
+                : keys.decrypt(integration.encryptedSecrets(), integration.binding());
     }
 
     OpenIntegration open(Integration integration, Map<String, String> secrets) throws IOException {
         String ca = integration.values().get("ca");
-        Optional<Path> caFile = ca == null ? Optional.empty() : Optional.of(write(UUID.nameUUIDFromBytes(ca.getBytes(StandardCharsets.UTF_8)) + ".pem", ca));
+        Optional<Path> caFile = ca == null
+                ? Optional.empty()
+                : Optional.of(write(UUID.nameUUIDFromBytes(ca.getBytes(StandardCharsets.UTF_8)) + ".pem", ca));
         return new OpenIntegration(new IntegrationReader(integration, caFile), secrets);
     }
 

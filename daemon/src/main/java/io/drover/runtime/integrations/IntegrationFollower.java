@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+
 /** Keeps the integrations that this agent uses in step with the cluster's settings. Blocks; for a thread of its own. */
 public final class IntegrationFollower {
     /** How often to call {@link #poll}. */
@@ -56,7 +57,8 @@ public final class IntegrationFollower {
     /** Applies the settings. If the cluster database was lost, the integrations stay, so that somebody is told. */
     public void settingsAre(ClusterSettings settings) {
         boolean isLost = settings.integrations().equals(Integrations.NONE)
-                && (settings.equals(ClusterSettings.UNSTORED) || settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE);
+                && (settings.equals(ClusterSettings.UNSTORED)
+                        || settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE);
         if (!isLost) {
             wanted = settings.integrations();
             poll();
@@ -92,9 +94,13 @@ public final class IntegrationFollower {
         }
         Instant now = clock.instant();
         failingSince = problems.isEmpty() ? Optional.empty() : Optional.of(failingSince.orElse(now));
-        warning = failingSince.filter(since -> now.isAfter(since.plus(WARN_AFTER)))
-                .map(since -> new ProbeStatus("cluster:integrations", HealthLevel.WARNING,
-                     problems.get(0) + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : ""), since));
+        warning = failingSince
+                .filter(since -> now.isAfter(since.plus(WARN_AFTER)))
+                .map(since -> new ProbeStatus(
+                        "cluster:integrations",
+                        HealthLevel.WARNING,
+                        problems.get(0) + (problems.size() > 1 ? " (and " + (problems.size() - 1) + " more)" : ""),
+                        since));
     }
 
     private List<Integration> unused() {
@@ -102,7 +108,9 @@ public final class IntegrationFollower {
     }
 
     /** Returns what this node cannot use, as the result of a health check. Any thread may call it. */
-    public Optional<ProbeStatus> warning() { return warning; }
+    public Optional<ProbeStatus> warning() {
+        return warning;
+    }
 
     /** Ends the use of all integrations. Any thread may call it after the last poll. */
     public void stop() {

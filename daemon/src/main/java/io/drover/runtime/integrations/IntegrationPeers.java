@@ -27,6 +27,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Supplier;
+
 /** Both ends of the calls between agents about integrations. Methods block. Thread-safe. */
 public final class IntegrationPeers extends IntegrationServiceGrpc.IntegrationServiceImplBase {
     private static final Duration CALL_LIMIT = Duration.ofSeconds(8);
@@ -52,11 +53,15 @@ public final class IntegrationPeers extends IntegrationServiceGrpc.IntegrationSe
      */
     List<String> spreadKeyOf(Integration integration) throws IOException {
         ExchangeKeysRequest request = ExchangeKeysRequest.newBuilder()
-                .addAllKeys(keys.find(Set.of(SecretKeys.keyIdIn(integration.encryptedSecrets())))).build();
+                .addAllKeys(keys.find(Set.of(SecretKeys.keyIdIn(integration.encryptedSecrets()))))
+                .build();
         Set<NodeId> peers = cluster.peers().keySet();
-        List<String> silent = FanOut.ask(peers, peer -> exchange(peer, request)).toCompletableFuture().join();
+        List<String> silent = FanOut.ask(peers, peer -> exchange(peer, request))
+                .toCompletableFuture()
+                .join();
         if (!peers.isEmpty() && silent.size() == peers.size()) {
-            throw new IOException("no other node has taken the key to its secrets; they may be unreachable, or need an upgrade");
+            throw new IOException(
+                    "no other node has taken the key to its secrets; they may be unreachable, or need an upgrade");
         }
         return silent;
     }
@@ -68,7 +73,9 @@ public final class IntegrationPeers extends IntegrationServiceGrpc.IntegrationSe
             ExchangeKeysRequest.Builder request = ExchangeKeysRequest.newBuilder();
             integrations.forEach(each -> request.addWanted(SecretKeys.keyIdIn(each.encryptedSecrets())));
             keys.add(exchange(peers.get(ThreadLocalRandom.current().nextInt(peers.size())), request.build())
-                    .exceptionally(silent -> ExchangeKeysResponse.getDefaultInstance()).join().getKeysList());
+                    .exceptionally(silent -> ExchangeKeysResponse.getDefaultInstance())
+                    .join()
+                    .getKeysList());
         }
     }
 
@@ -82,9 +89,13 @@ public final class IntegrationPeers extends IntegrationServiceGrpc.IntegrationSe
      * @throws IOException if that host does not answer
      */
     String serialNumberOf(NodeId node, NodeHome host) throws IOException {
-        GetSerialNumberResponse answer = Observers.call(cluster.agent(node), IntegrationServiceGrpc.getGetSerialNumberMethod(),
-                        GetSerialNumberRequest.getDefaultInstance(), CALL_LIMIT)
-                .exceptionally(silent -> GetSerialNumberResponse.getDefaultInstance()).join();
+        GetSerialNumberResponse answer = Observers.call(
+                        cluster.agent(node),
+                        IntegrationServiceGrpc.getGetSerialNumberMethod(),
+                        GetSerialNumberRequest.getDefaultInstance(),
+                        CALL_LIMIT)
+                .exceptionally(silent -> GetSerialNumberResponse.getDefaultInstance())
+                .join();
         if (answer.getFolder().isEmpty() || !answer.getFolder().equals(host.folder())) {
             throw new IOException(node + " cannot be asked for its serial number; it must be up, and run this version");
         }
@@ -95,20 +106,33 @@ public final class IntegrationPeers extends IntegrationServiceGrpc.IntegrationSe
     public void exchangeKeys(ExchangeKeysRequest request, StreamObserver<ExchangeKeysResponse> out) {
         answer(out, () -> {
             keys.add(request.getKeysList());
-            return ExchangeKeysResponse.newBuilder().addAllKeys(keys.find(Set.copyOf(request.getWantedList()))).build();
+            return ExchangeKeysResponse.newBuilder()
+                    .addAllKeys(keys.find(Set.copyOf(request.getWantedList())))
+                    .build();
         });
     }
 
     @Override
     public void getSerialNumber(GetSerialNumberRequest request, StreamObserver<GetSerialNumberResponse> out) {
-        answer(out, () -> GetSerialNumberResponse.newBuilder().setSerialNumber(serialNumber.get()).setFolder(folder).build());
+        answer(
+                out,
+                () -> GetSerialNumberResponse.newBuilder()
+                        .setSerialNumber(serialNumber.get())
+                        .setFolder(folder)
+                        .build());
     }
 
     /** The role is not enough: an evicted host's certificate may still be valid, and some TLS modes ask for none. */
     private <R> void answer(StreamObserver<R> out, Callable<R> work) {
         try {
-            if (Authorization.CALLER.get().flatMap(caller -> cluster.agent(new NodeId(caller.name()))).isEmpty()) {
-                throw new RequestException(RequestError.of(ErrorKind.REFUSED, "the request is not accepted", "the caller is not a running node of this cluster"));
+            if (Authorization.CALLER
+                    .get()
+                    .flatMap(caller -> cluster.agent(new NodeId(caller.name())))
+                    .isEmpty()) {
+                throw new RequestException(RequestError.of(
+                        ErrorKind.REFUSED,
+                        "the request is not accepted",
+                        "the caller is not a running node of this cluster"));
             }
             out.onNext(work.call());
             out.onCompleted();

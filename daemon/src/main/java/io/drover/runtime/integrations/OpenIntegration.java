@@ -1,5 +1,6 @@
 package io.drover.runtime.integrations;
 
+import io.drover.api.access.Directory;
 import io.drover.api.notify.NotificationSender;
 import io.drover.config.IntegrationReader;
 import io.drover.config.PageConfig;
@@ -8,7 +9,6 @@ import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.hyperv.host.DomainControllers;
 import java.io.IOException;
 import java.util.Map;
-import io.drover.api.access.Directory;
 
 /** An integration with its decrypted secrets. It makes the clients that use them, and throws like {@link IntegrationReader}. */
 public final class OpenIntegration {
@@ -20,7 +20,9 @@ public final class OpenIntegration {
         this.secrets = Map.copyOf(secrets);
     }
 
-    public IntegrationReader reader() { return reader; }
+    public IntegrationReader reader() {
+        return reader;
+    }
 
     public RedfishDevice bmc() {
         Secret password = new Secret(secrets.getOrDefault("password", ""));
@@ -29,7 +31,8 @@ public final class OpenIntegration {
 
     /** Returns a sender whose failures have no secret, even if the server quotes one. */
     public NotificationSender sender() {
-        NotificationSender sender = NotificationSender.to(reader.target(), file -> secrets.getOrDefault(String.valueOf(file.getFileName()), ""));
+        NotificationSender sender = NotificationSender.to(
+                reader.target(), file -> secrets.getOrDefault(String.valueOf(file.getFileName()), ""));
         return notification -> {
             try {
                 sender.deliver(notification);

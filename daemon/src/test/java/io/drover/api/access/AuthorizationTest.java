@@ -1,6 +1,5 @@
 package io.drover.api.access;
 
-import io.drover.proto.v1.IntegrationServiceGrpc;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -11,6 +10,7 @@ import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.proto.v1.GetStatusRequest;
 import io.drover.proto.v1.HostServiceGrpc;
+import io.drover.proto.v1.IntegrationServiceGrpc;
 import io.drover.proto.v1.InventoryServiceGrpc;
 import io.drover.proto.v1.LeaseServiceGrpc;
 import io.drover.proto.v1.MigrationServiceGrpc;
@@ -68,7 +68,8 @@ class AuthorizationTest {
             HostServiceGrpc.getServiceDescriptor(),
             ReportServiceGrpc.getServiceDescriptor(),
             LeaseServiceGrpc.getServiceDescriptor(),
-            InventoryServiceGrpc.getServiceDescriptor(), IntegrationServiceGrpc.getServiceDescriptor(),
+            InventoryServiceGrpc.getServiceDescriptor(),
+            IntegrationServiceGrpc.getServiceDescriptor(),
             MigrationServiceGrpc.getServiceDescriptor());
 
     private final List<Object> received = new CopyOnWriteArrayList<>();

@@ -1,10 +1,5 @@
 package io.drover.coordination.codec;
 
-import io.drover.model.settings.TestedHost;
-import io.drover.model.settings.Integration;
-import io.drover.model.settings.IntegrationType;
-import io.drover.model.settings.Integrations;
-import java.util.Set;
 import io.drover.coordination.Epoch;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
@@ -45,6 +40,9 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.ForcedQuorum;
 import io.drover.model.settings.HealthPolicy;
+import io.drover.model.settings.Integration;
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.settings.PlacementPolicy;
 import io.drover.model.settings.Rack;
@@ -52,6 +50,7 @@ import io.drover.model.settings.Racks;
 import io.drover.model.settings.ReadySign;
 import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.ShutdownPolicy;
+import io.drover.model.settings.TestedHost;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.DiskSpec;
@@ -80,6 +79,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
@@ -261,7 +261,14 @@ final class Samples {
         return ClusterSettingsBuilder.builder(ClusterSettings.UNSTORED)
                 .health(new HealthPolicy(
                         3, Duration.ofMinutes(5), Duration.ZERO, Duration.ofMinutes(1), Duration.ofHours(1), true))
-                .integrations(Integrations.NONE.with(new Integration(IntegrationType.BMC, "hv1", Map.of("url", "https://bmc"), Set.of("password"), "key:text", new TestedHost("folder", Set.of("3cecef0012ab"))))).migrationsPerNode(3)
+                .integrations(Integrations.NONE.with(new Integration(
+                        IntegrationType.BMC,
+                        "hv1",
+                        Map.of("url", "https://bmc"),
+                        Set.of("password"),
+                        "key:text",
+                        new TestedHost("folder", Set.of("3cecef0012ab")))))
+                .migrationsPerNode(3)
                 .migrationsPerCluster(9)
                 .attemptsPerStep(4)
                 .retryDelay(Duration.ofSeconds(2))

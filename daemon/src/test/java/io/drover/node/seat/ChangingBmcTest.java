@@ -1,5 +1,7 @@
 package io.drover.node.seat;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -15,6 +17,7 @@ import io.drover.node.Alone;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
 import io.drover.node.lease.VoterAccess;
+import io.drover.node.port.Power;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -29,8 +32,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import static org.assertj.core.api.Assertions.assertThat;
-import io.drover.node.port.Power;
 
 /** The BMC of another server reports off while the host runs, so each of these cases could cause split brain. */
 class ChangingBmcTest {
@@ -44,19 +45,29 @@ class ChangingBmcTest {
 
     private final class OneBmc implements Power {
         @Override
-        public Collection<NodeId> nodes() { return List.of(HV3); }
+        public Collection<NodeId> nodes() {
+            return List.of(HV3);
+        }
 
         @Override
-        public Optional<Integration> settingOf(NodeId node) { return Optional.of(bmc); }
+        public Optional<Integration> settingOf(NodeId node) {
+            return Optional.of(bmc);
+        }
 
         @Override
-        public CompletionStage<Power.Reading> read(NodeId node) { return answer; }
+        public CompletionStage<Power.Reading> read(NodeId node) {
+            return answer;
+        }
 
         @Override
-        public CompletionStage<Power.Reading> switchOff(NodeId node) { return answer; }
+        public CompletionStage<Power.Reading> switchOff(NodeId node) {
+            return answer;
+        }
 
         @Override
-        public CompletionStage<Power.Reading> switchOn(NodeId node) { return answer; }
+        public CompletionStage<Power.Reading> switchOn(NodeId node) {
+            return answer;
+        }
     }
 
     private static NodeHome home(String folder, String cards) {
@@ -72,15 +83,19 @@ class ChangingBmcTest {
     }
 
     private void fence(NodeHome host) {
-        cluster.put(NodeRecordBuilder.builder(cluster.node("hv3")).home(host).fencing(FencingState.FENCING).build());
+        cluster.put(NodeRecordBuilder.builder(cluster.node("hv3"))
+                .home(host)
+                .fencing(FencingState.FENCING)
+                .build());
         runner.perform(runner.seen(cluster.view()));
     }
 
     private boolean believesOff() {
         answer.complete(new Power.Reading(PowerState.OFF, ""));
         ClusterView view = runner.seen(cluster.view());
-        return Stream.concat(view.fencingEvidence().get(HV3).power().stream(), view.findings().powers().values().stream())
-            .anyMatch(power -> power.state() == PowerState.OFF);
+        return Stream.concat(
+                        view.fencingEvidence().get(HV3).power().stream(), view.findings().powers().values().stream())
+                .anyMatch(power -> power.state() == PowerState.OFF);
     }
 
     @BeforeEach
@@ -129,7 +144,10 @@ class ChangingBmcTest {
     @Test
     void anEvictionRemovesIt() {
         cluster.host(HV3).powerOff();
-        cluster.until(() -> !cluster.voters().members().contains(HV3) && cluster.node("hv3").fencing() == FencingState.FENCED, Duration.ofMinutes(5));
+        cluster.until(
+                () -> !cluster.voters().members().contains(HV3)
+                        && cluster.node("hv3").fencing() == FencingState.FENCED,
+                Duration.ofMinutes(5));
         cluster.ticks(30).ask(Requests.removeNode("hv3"));
 
         assertThat(cluster.settings().integrations()).isEqualTo(Integrations.NONE);

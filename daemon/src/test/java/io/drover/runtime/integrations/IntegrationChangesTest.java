@@ -1,7 +1,5 @@
 package io.drover.runtime.integrations;
 
-import io.drover.coordination.RecordKey;
-import io.drover.coordination.codec.RecordCodec;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -12,6 +10,8 @@ import io.drover.api.access.Authorization;
 import io.drover.api.notify.Notification;
 import io.drover.config.AgentConfig;
 import io.drover.config.ConfigFile;
+import io.drover.coordination.RecordKey;
+import io.drover.coordination.codec.RecordCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Requests;
@@ -239,9 +239,11 @@ class IntegrationChangesTest {
         hv2.used.get("webhook chat").sender().deliver(message());
 
         assertThat(posts).hasSize(2).containsOnly("/hook/" + MARKER + " Bearer " + MARKER);
-        ClusterSettingsRecord stored = SettingsCodec.toProto(cluster.settings(), Provenance.newBuilder().setSchema(1).build());
-        byte[] rewritten = RecordCodec.encode(RecordKey.CONFIG, cluster.settings(), stored.getProvenance(), Optional.of(stored.toByteArray()));
-assertThat(RecordCodec.decode(RecordKey.CONFIG, rewritten, 1)).isEqualTo(cluster.settings());
+        ClusterSettingsRecord stored = SettingsCodec.toProto(
+                cluster.settings(), Provenance.newBuilder().setSchema(1).build());
+        byte[] rewritten = RecordCodec.encode(
+                RecordKey.CONFIG, cluster.settings(), stored.getProvenance(), Optional.of(stored.toByteArray()));
+        assertThat(RecordCodec.decode(RecordKey.CONFIG, rewritten, 1)).isEqualTo(cluster.settings());
         assertThat(List.of(answer, stored, cluster.told(), ConfigResponses.of(cluster.view()))
                         .toString())
                 .doesNotContain(
@@ -369,7 +371,8 @@ assertThat(RecordCodec.decode(RecordKey.CONFIG, rewritten, 1)).isEqualTo(cluster
         server.powerState = "On";
         add.run();
 
-        assertThat(cluster.node("hv2").bmcIn(cluster.settings().integrations())
+        assertThat(cluster.node("hv2")
+                        .bmcIn(cluster.settings().integrations())
                         .orElseThrow()
                         .values())
                 .containsEntry("serial", "S1");

@@ -171,13 +171,13 @@ public final class EvidenceCollector {
     }
 
     /** Sets the nodes that have a fencing device from now on. */
- public void fenceableAre(Collection<NodeId> nodes) {
- kept = null;
- fenceable.clear();
- fenceable.addAll(nodes);
- }
+    public void fenceableAre(Collection<NodeId> nodes) {
+        kept = null;
+        fenceable.clear();
+        fenceable.addAll(nodes);
+    }
 
- /** Records an outage of this coordinator's own node, which may predate its term. */
+    /** Records an outage of this coordinator's own node, which may predate its term. */
     public void wasCutOff(Instant until) {
         kept = null;
         cutOffAt = Optional.of(until);

@@ -1,7 +1,5 @@
 package io.drover.engine.coordinator.requests;
 
-import io.drover.model.settings.IntegrationType;
-import io.drover.model.settings.Integrations;
 import io.drover.engine.coordinator.failover.VoterChoice;
 import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.round.Proposal;
@@ -20,6 +18,8 @@ import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
 import io.drover.model.problem.RefusalCode;
+import io.drover.model.settings.IntegrationType;
+import io.drover.model.settings.Integrations;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.VmRecord;
 import java.util.ArrayList;
@@ -61,11 +61,12 @@ final class MembershipRequests {
                         .on(id)
                         .by(request.context().actor())));
         List<Proposal.Put> puts = new ArrayList<>(List.of(new Proposal.Put.ForgetNode(id)));
- Integrations integrations = view.settings().integrations();
- integrations.find(IntegrationType.BMC, id.value()).ifPresent(bmc -> puts.add(new Proposal.Put.Settings(view.settings().withIntegrations(integrations.without(bmc)))));
- return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons),
-                Optional.empty(),
-                Plan.EMPTY);
+        Integrations integrations = view.settings().integrations();
+        integrations
+                .find(IntegrationType.BMC, id.value())
+                .ifPresent(bmc -> puts.add(
+                        new Proposal.Put.Settings(view.settings().withIntegrations(integrations.without(bmc)))));
+        return new Verdict.Accepted(new Proposal(Optional.empty(), puts, reasons), Optional.empty(), Plan.EMPTY);
     }
 
     private static Optional<Verdict> removeRefusal(ClusterView view, NodeView node, String what) {
