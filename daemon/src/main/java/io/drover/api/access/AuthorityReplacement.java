@@ -29,6 +29,7 @@ import io.drover.tls.CertificateSubject;
 import io.drover.tls.NodeCertificates;
 import io.grpc.Channel;
 import io.grpc.Status;
+import io.grpc.StatusRuntimeException;
 import java.io.IOException;
 import java.security.cert.CertificateException;
 import java.security.cert.X509Certificate;
@@ -104,7 +105,7 @@ public record AuthorityReplacement(
         if (!isDry && request.getReplaces().isEmpty()) {
             throw new IllegalArgumentException("replaces is empty (expected: the serial number from a dry run)");
         }
-        GetStatusResponse cluster = status.get();
+        GetStatusResponse cluster = clusterStatus();
         ReplaceAuthorityResponse.Builder answer = ReplaceAuthorityResponse.newBuilder();
         AuthorityProgress progress = AuthorityProgress.of(survey(request, cluster, answer), request.getReplaces());
         Optional<CertificateAuthority> next =
@@ -158,6 +159,15 @@ public record AuthorityReplacement(
                 request.getContext(),
                 answer);
         return answer.build();
+    }
+
+    private GetStatusResponse clusterStatus() {
+        try {
+            return status.get();
+        } catch (StatusRuntimeException e) {
+            // Passed on as it is, the error would tell the caller that this agent is unreachable.
+            throw unavailable("the coordinator does not answer");
+        }
     }
 
     /** Asks all nodes how far they are. Only one that is down is left out, because any other may have a lease to lose. */
