@@ -220,7 +220,7 @@ run_part() { # PART
         soak) run_soak ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
-        login) build && deploy/check-page --login ;;
+        login) build && deploy/check-page --login && deploy/check-page --integrations ;;
         scripts) build && run_scripts ;;
         procedures-*) build && deploy/check-procedures "${1#procedures-}" ;;
         wine) build && run_wine ;;

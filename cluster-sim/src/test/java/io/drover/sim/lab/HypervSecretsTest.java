@@ -13,10 +13,12 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.PosixFilePermissions;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** Gives a real agent marked secrets, and programs that repeat them. Secrets have HIDDEN in them, other text MARKED. */
 @WithClusters
@@ -31,7 +33,7 @@ class HypervSecretsTest {
             maintenance: {update: [echo, tried, -ProxyPassword, HIDDEN-b], reboot: [echo, --token=HIDDEN-c]}
             fencing:
               nodes:
-                node1: [{type: fenceagent, program: '%1$s', passwordFile: '%2$s', options: {community: HIDDEN-d}}]
+                node2: [{type: fenceagent, program: '%1$s', passwordFile: '%2$s', options: {community: HIDDEN-d}}]
             notifications:
               after: 1s
               targets: [{name: chat, type: webhook, url: 'http://127.0.0.1:%3$d/HIDDEN-e', tokenFile: '%2$s'}]
@@ -40,8 +42,9 @@ class HypervSecretsTest {
     private final List<String> notifications = new CopyOnWriteArrayList<>();
 
     @Test
+    @Timeout(600)
     void noOutputHasASecretAndTheRecordingHasNoFreeText(Clusters clusters) throws Exception {
-        HypervCluster cluster = clusters.hypervWithDefaultLease(0, "--nodes", "1");
+        HypervCluster cluster = clusters.hypervWithDefaultLease(0, "--nodes", "2");
         Path folder = clusters.folder();
         Path config = cluster.configOf("node1");
         HttpServer webhook = webhook();
@@ -49,16 +52,21 @@ class HypervSecretsTest {
             Files.writeString(
                     config,
                     CONFIG.formatted(
-                            privateFile(folder.resolve("fence"), "#!/bin/sh\ncat; exit 1\n"),
-                            privateFile(folder.resolve("password"), "HIDDEN-f"),
+                            privateFile(folder.resolve("fence"), "#!/bin/sh\ncat; exit 1\n", "rwx------"),
+                            privateFile(folder.resolve("password"), "HIDDEN-f", "rw-------"),
                             webhook.getAddress().getPort()),
                     StandardOpenOption.APPEND);
             ProcessHandle agent = cluster.agent("node1");
             cluster.killAgent("node1");
             cluster.until(() -> assertThat(LabNode.hasExited(agent)).isTrue());
             cluster.startAgent("node1");
-            cluster.until(() ->
-                    assertThat(notifications.toString()).contains("refused --password (secret)", "community=(secret)"));
+            cluster.until(
+                    Duration.ofMinutes(1),
+                    () -> assertThat(notifications.toString()).contains("refused --password (secret)"));
+            // A device is tested once a minute, and reported after its second failure.
+            cluster.until(
+                    Duration.ofMinutes(3),
+                    () -> assertThat(notifications.toString()).contains("community=(secret)"));
         } finally {
             webhook.stop(0);
         }
@@ -96,9 +104,9 @@ class HypervSecretsTest {
         return server;
     }
 
-    private static Path privateFile(Path file, String text) throws IOException {
+    private static Path privateFile(Path file, String text, String permissions) throws IOException {
         return Files.setPosixFilePermissions(
-                Files.writeString(file, text), PosixFilePermissions.fromString("rwx------"));
+                Files.writeString(file, text), PosixFilePermissions.fromString(permissions));
     }
 
     private static String textIn(Path folder) throws IOException {
