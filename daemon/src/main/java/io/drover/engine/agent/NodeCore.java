@@ -271,7 +271,8 @@ public final class NodeCore {
             TrackedVm tracked = core.tracked(vm);
             tracked.memory = tracked.memory.withLateStart(until);
         });
-        core.forgottenCallsUntil = core.lease.remembersNothing() ? core.in(Timeouts.RESPONSE) : core.now;
+        boolean hasUnknownPredecessor = core.incarnation > 1 && core.lease.remembersNothing();
+        core.forgottenCallsUntil = hasUnknownPredecessor ? core.in(Timeouts.RESPONSE) : core.now;
         leaseChangesAt = core.lease.changesAt(core.now);
         reconciler.distrustOffUntil(started.inherited().isPresent() ? core.in(START_TIME) : core.now);
         unmanagedAt = core.in(STRANGERS);

@@ -132,7 +132,15 @@ class PromptReactionsTest {
     }
 
     @Test
+    void aPauseJustAfterANodesFirstJoinIsLeftAlone() {
+        world.runsHere(VM);
+        sees(GuestState.PAUSED);
+        assertThat(world.guest(VM)).contains(GuestState.PAUSED);
+    }
+
+    @Test
     void aPauseThatAForgottenProcessMayHaveAskedForIsUndone() {
+        world.joinElsewhere();
         world.runsHere(VM);
         sees(GuestState.PAUSED);
         assertThat(world.guest(VM)).contains(GuestState.RUNNING);
