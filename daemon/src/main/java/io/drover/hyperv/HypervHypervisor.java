@@ -356,6 +356,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         switch (action) {
             case PAUSE -> stops.pauseAll(vm);
             case RESUME -> execution.resume(vm, now.get());
+            case RESUME_IF_CURRENT -> resumeIfCurrent(vm, () -> {});
             case SAVE -> execution.save(vm, now.get());
             case RESTORE -> restore(vm, () -> {});
             case DISCARD_SAVED_STATE -> {
@@ -374,6 +375,14 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
             checkPermit.run();
             execution.restore(vm, saved);
         });
+    }
+
+    @Override
+    public void resumeIfCurrent(VmId vm, Runnable checkPermit) {
+        SystemFacts paused = find(vm).orElseThrow(() -> VmFailures.noSuchGuest("RESUME", vm));
+        starts.requireCurrent(vm, paused);
+        checkPermit.run();
+        execution.resume(vm, paused);
     }
 
     private boolean findsFile(String path) {

@@ -83,6 +83,11 @@ public interface Hypervisor extends AutoCloseable {
         control(vm, GuestControl.RESTORE);
     }
 
+    /** The same for {@link GuestControl#RESUME_IF_CURRENT}. */
+    default void resumeIfCurrent(VmId vm, Runnable checkPermit) {
+        control(vm, GuestControl.RESUME_IF_CURRENT);
+    }
+
     /**
      * Asks the guest to shut down, and turns it off if it does not in time. Returns once it is off. Does nothing if it
      * is already off.

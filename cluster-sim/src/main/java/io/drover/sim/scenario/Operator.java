@@ -219,6 +219,11 @@ final class Operator {
                     .filter(state -> isAnywhere(vm.id(), state))
                     .map(state -> new Act.Press(vm.id(), Outsider.Button.START));
         }
+        if (isPausedOnOwner(vm)
+                && cluster.world().storage().fileServer().isSuperseded(vm.spec().definition())) {
+            // Its memory is older than its disks, so it can only be turned off.
+            return Stream.of(new Act.Stop(vm.id(), true));
+        }
         boolean isLeftToAPerson = vm.failed()
                 || isPausedOnOwner(vm)
                 || vm.has(OutsideAct.Kind.SAVED)

@@ -174,6 +174,9 @@ final class AgentGuests implements Guests, GuestMoves {
             case RESUME -> call(permit, (at, done) -> hypervisor.resume(program, vm, at, done));
             case SAVE -> call(permit, (at, done) -> hypervisor.saved().save(program, vm, at, done));
             case RESTORE -> restore(vm, permit);
+            case RESUME_IF_CURRENT ->
+                call(permit, (at, done) -> failovers.unlessSuperseded(vm, () -> done.accept(Optional.empty()), done))
+                        .thenCompose(current -> control(vm, GuestControl.RESUME, permit));
             case DISCARD_SAVED_STATE ->
                 call(permit, (at, done) -> hypervisor.saved().discard(program, vm, at, done));
         };

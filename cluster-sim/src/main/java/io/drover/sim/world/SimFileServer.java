@@ -58,6 +58,13 @@ public final class SimFileServer {
                 .isPresent();
     }
 
+    /** Returns whether a failover has replaced a definition. */
+    public boolean isSuperseded(String definition) {
+        return DefinitionPath.of(definition)
+                .filter(old -> has(old.beside("superseded")))
+                .isPresent();
+    }
+
     /** Returns the sorted names in a folder; empty if there is no such folder. */
     Optional<List<String>> list(String folder) {
         return Optional.ofNullable(folders.get(folder)).map(List::copyOf);

@@ -88,7 +88,7 @@ final class WorldHypervisor implements Hypervisor {
         call(done -> {
             switch (action) {
                 case PAUSE -> hypervisor.pause(agent, vm, done);
-                case RESUME -> hypervisor.resume(agent, vm, now(), done);
+                case RESUME, RESUME_IF_CURRENT -> hypervisor.resume(agent, vm, now(), done);
                 case SAVE -> hypervisor.saved().save(agent, vm, now(), done);
                 case DISCARD_SAVED_STATE -> hypervisor.saved().discard(agent, vm, now(), done);
                 case RESTORE -> hypervisor.saved().restore(agent, vm, now(), () -> true, done);

@@ -31,7 +31,7 @@ final class Actions {
         }
         Optional<VmRecord> record = Optional.ofNullable(vm.record()).map(SeenVm::record);
         switch (call.kind()) {
-            case RESUME ->
+            case RESUME, RESUME_ON_REQUEST ->
                 vm.ownership().isResumedToShutDown =
                         record.filter(Duties::isToBeShutDown).isPresent();
             case START -> vm.ownership().crashedAt = null;

@@ -32,8 +32,7 @@ final class CopyCheck {
         if (!(duty instanceof GuestCall call)) {
             return true;
         }
-        boolean continues = call.kind() == GuestCall.Kind.RESTORE
-                || (call.kind() == GuestCall.Kind.RESUME && Duties.isToRun(record));
+        boolean continues = call.kind() == GuestCall.Kind.RESTORE || (call.isResume() && Duties.isToRun(record));
         if (!call.isStart() && !continues) {
             return true;
         }

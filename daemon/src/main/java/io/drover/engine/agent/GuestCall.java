@@ -41,8 +41,11 @@ public record GuestCall(
         START(LEASE, "starts", "could not be started"),
         /** Starts the guest from its saved memory. */
         RESTORE(LEASE, "is restored", "could not be restored"),
-        /** Resumes a guest that Drover paused, or that has to run in order to shut down. */
+        /** Resumes a guest that Drover paused. */
         RESUME(LEASE, "is resumed", "could not be resumed"),
+
+        /** Resumes any other paused guest, because it is to run or to shut down. Its memory may be outdated. */
+        RESUME_ON_REQUEST(LEASE, "is resumed", "could not be resumed"),
         /** Resumes a guest that its hypervisor paused for a disk error, which may recur at once. */
         TRY_DISKS(LEASE, "", "could not be resumed"),
         /** Asks the guest to shut down, and never turns it off. A repeated request has no grounds. */
@@ -193,7 +196,7 @@ public record GuestCall(
     /** Returns the guest's state after a successful call; empty if it is removed, or only a poll can tell. */
     Optional<GuestState> result() {
         return switch (kind) {
-            case START, RESTORE, RESUME, RECOVERY_RESUME -> Optional.of(GuestState.RUNNING);
+            case START, RESTORE, RESUME, RESUME_ON_REQUEST, RECOVERY_RESUME -> Optional.of(GuestState.RUNNING);
             case PAUSE_FOR_LEASE -> Optional.of(GuestState.PAUSED);
             case SAVE, SAVE_FOR_LEASE -> Optional.of(GuestState.SAVED);
             case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET, DISCARD_SAVED_STATE ->
@@ -207,7 +210,7 @@ public record GuestCall(
         return switch (kind) {
             case START -> EventKind.VM_STARTED;
             case RESTORE -> EventKind.VM_RESTORED;
-            case RESUME -> EventKind.VM_RESUMED;
+            case RESUME, RESUME_ON_REQUEST -> EventKind.VM_RESUMED;
             case PAUSE_FOR_LEASE -> EventKind.VM_PAUSED_FOR_LEASE;
             default -> EventKind.VM;
         };
@@ -234,6 +237,10 @@ public record GuestCall(
     /** Returns whether this call stops the guest because of its record. */
     boolean isStop() {
         return kind == Kind.SHUT_DOWN || kind == Kind.TURN_OFF || kind == Kind.TURN_OFF_COPY;
+    }
+
+    boolean isResume() {
+        return kind == Kind.RESUME || kind == Kind.RESUME_ON_REQUEST;
     }
 
     boolean isRetirement() {

@@ -254,7 +254,7 @@ final class VmReconciler {
         boolean isWanted = Duties.isToRun(seen.record())
                 ? vm.suspension.isResumeOrdered(core.now)
                 : Duties.isToBeShutDown(seen.record()) && !vm.ownership().isResumedToShutDown;
-        return mayRun && isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME)) : Optional.empty();
+        return mayRun && isWanted ? Optional.of(GuestCall.of(GuestCall.Kind.RESUME_ON_REQUEST)) : Optional.empty();
     }
 
     private boolean isWatchedAndUnlisted(TrackedVm vm, SeenVm seen) {

@@ -172,7 +172,10 @@ public final class FailoverFiles {
         String latest = latest(vm, definition);
         if (!latest.equalsIgnoreCase(definition)) {
             throw VmFailures.refused(
-                    "run", vm, "its configuration has been replaced by " + latest, "run it on another host");
+                    "run",
+                    vm,
+                    "its configuration has been replaced by " + latest,
+                    "turn it off here, and run it on another host");
         }
     }
 

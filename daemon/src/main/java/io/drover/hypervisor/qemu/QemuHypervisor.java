@@ -242,7 +242,7 @@ public final class QemuHypervisor implements Hypervisor {
         QemuGuest guest = guest(vm);
         switch (action) {
             case PAUSE -> LeasePause.pause(guest);
-            case RESUME -> GuestExecution.resume(guest);
+            case RESUME, RESUME_IF_CURRENT -> GuestExecution.resume(guest);
             case SAVE -> {
                 specification(vm).ifPresent(disks::requireResponse);
                 SavedMemory.save(guest);

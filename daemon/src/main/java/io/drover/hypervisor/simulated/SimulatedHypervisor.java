@@ -133,7 +133,7 @@ public final class SimulatedHypervisor implements Hypervisor {
             SimulatedGuest now = present(vm, action.name());
             switch (action) {
                 case PAUSE -> pause(now);
-                case RESUME -> resume(now);
+                case RESUME, RESUME_IF_CURRENT -> resume(now);
                 case SAVE -> save(now);
                 case RESTORE -> restore(now);
                 case DISCARD_SAVED_STATE -> discardSavedState(now);

@@ -6,6 +6,9 @@ public enum GuestControl {
     PAUSE,
     /** Resumes the guest after a pause, a failed departure or an arrival. */
     RESUME,
+
+    /** Resumes a guest that somebody else has paused. Refused if a failover has replaced its configuration meanwhile. */
+    RESUME_IF_CURRENT,
     /** Writes the guest's memory to disk and stops it. */
     SAVE,
     /** Restores the guest after {@link #SAVE} and resumes it. */

@@ -257,6 +257,7 @@ final class ActionRunner {
                         permit);
             case RESTORE -> guests.control(vm, GuestControl.RESTORE, permit);
             case RESUME, TRY_DISKS, RECOVERY_RESUME -> guests.control(vm, GuestControl.RESUME, permit);
+            case RESUME_ON_REQUEST -> guests.control(vm, GuestControl.RESUME_IF_CURRENT, permit);
             case PAUSE_FOR_LEASE -> guests.control(vm, GuestControl.PAUSE, permit);
             case SAVE, SAVE_FOR_LEASE -> guests.control(vm, GuestControl.SAVE, permit);
             case SHUT_DOWN ->

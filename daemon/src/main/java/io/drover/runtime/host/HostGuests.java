@@ -163,6 +163,7 @@ public final class HostGuests implements Guests, GuestMoves {
     public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
         return switch (action) {
             case PAUSE -> on(urgent, permit, () -> hypervisor.control(vm, action));
+            case RESUME_IF_CURRENT -> on(workers, permit, () -> hypervisor.resumeIfCurrent(vm, permit::check));
             case RESUME, SAVE, DISCARD_SAVED_STATE -> on(workers, permit, () -> hypervisor.control(vm, action));
             case RESTORE -> on(workers, permit, () -> hypervisor.restore(vm, permit::check));
         };

@@ -277,7 +277,8 @@ class NodeWorld {
     private void check(NodeDecision.Call decision) {
         lastId = decision.id();
         switch (decision.call().kind()) {
-            case START, RESTORE, RESUME, TRY_DISKS, RECOVERY_RESUME -> beginsToExecute(decision.vm(), decision);
+            case START, RESTORE, RESUME, RESUME_ON_REQUEST, TRY_DISKS, RECOVERY_RESUME ->
+                beginsToExecute(decision.vm(), decision);
             case PAUSE_FOR_LEASE -> {
                 if (!isMarked) {
                     throw new Broken("pauses before it has set the mark: " + decision);

@@ -43,7 +43,7 @@ final class NodeWorldHypervisor {
         VmId vm = decision.vm();
         long id = decision.id();
         return switch (decision.call().kind()) {
-            case START, RESTORE, RESUME, TRY_DISKS, RECOVERY_RESUME -> begin(vm, id);
+            case START, RESTORE, RESUME, RESUME_ON_REQUEST, TRY_DISKS, RECOVERY_RESUME -> begin(vm, id);
             case PAUSE_FOR_LEASE -> pause(vm, id);
             case SAVE, SAVE_FOR_LEASE -> save(vm, id);
             case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET, DISCARD_SAVED_STATE -> {
