@@ -119,7 +119,7 @@ class ArchitectureTest {
                 imports("hypervisor.simulated..", "hypervisor", "model..", "config"),
                 imports("hyperv..", "platform.files", "platform.remote", "hypervisor", "model..", "config", "tls"),
                 imports("hyperv.wsman", "platform.remote"),
-                imports("hyperv.setup", "config"),
+                imports("hyperv.setup", "config", "model.text"),
                 imports("node..", "coordination", "hypervisor", "engine..", "model.."),
                 imports(
                         "disk..",

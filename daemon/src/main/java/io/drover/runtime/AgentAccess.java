@@ -108,7 +108,7 @@ final class AgentAccess implements ClusterAccess {
         this.seat = node.seat();
         this.neighbours = node.neighbours();
         this.states = states;
-        this.stored = new StoredStatus(store, loop::instant, Duration.ofSeconds(READ_SECONDS));
+        this.stored = new StoredStatus(store, loop, Duration.ofSeconds(READ_SECONDS));
         this.channels = channels;
         this.ensembleOutage = ensembleOutage;
         this.expiringCredentials = expiringCredentials;

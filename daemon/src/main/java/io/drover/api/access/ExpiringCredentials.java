@@ -48,7 +48,7 @@ public final class ExpiringCredentials {
     public void recordUse() throws IOException {
         CertificateLedger ledger = certificates.keys().ledger();
         List<Line> news = new ArrayList<>();
-        for (X509Certificate certificate : seen) {
+        for (X509Certificate certificate : List.copyOf(seen)) {
             seen.remove(certificate);
             Line line = lineOf(certificate);
             if (ledger.lines().containsKey(line.serial())) {

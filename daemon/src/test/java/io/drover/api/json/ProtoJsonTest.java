@@ -73,11 +73,11 @@ class ProtoJsonTest {
     @Test
     void leavesAbsentOptionalsAndTheOtherSidesOfAChoiceOut() {
         assertThat(ProtoJson.compact(ProtoJson.tree(ClusterSettingsRecord.getDefaultInstance())))
-                .isEqualTo("{\"rules\":[],\"racks\":[]}");
+                .isEqualTo("{\"rules\":[],\"racks\":[],\"integrations\":[]}");
         ClusterSettingsRecord zero =
                 ClusterSettingsRecord.newBuilder().setMigrationBandwidth(0).build();
         assertThat(ProtoJson.compact(ProtoJson.tree(zero)))
-                .isEqualTo("{\"migrationBandwidth\":0,\"rules\":[],\"racks\":[]}");
+                .isEqualTo("{\"migrationBandwidth\":0,\"rules\":[],\"racks\":[],\"integrations\":[]}");
         VmRecord.Builder vm = VmRecord.newBuilder();
         vm.getStoppedBuilder().setLastOwner("node1");
         assertThat(ProtoJson.tree(vm.build()).has("stopped")).isTrue();
