@@ -48,7 +48,7 @@ class IncidentLabTest {
 
         String title = host + " is down: 1 VM restarted";
         assertThat(lab.drover("status").out())
-                .contains("critical: " + host + " is down", title, "restarted on " + target + ": vm1");
+                .contains("critical: " + host + " is down", title, "now running on " + target + ": vm1");
         await().atMost(Lab.LIMIT)
                 .untilAsserted(() -> assertThat(lab.drover("events").out()).containsPattern("Error .* " + title));
 

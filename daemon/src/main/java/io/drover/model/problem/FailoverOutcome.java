@@ -38,7 +38,7 @@ public record FailoverOutcome(
                 names.append(clause(part.getKey(), part.getValue()));
             }
         }
-        restarted.forEach((host, vms) -> names.append(clause("restarted on " + host, vms)));
+        restarted.forEach((host, vms) -> names.append(clause("now running on " + host, vms)));
         return numbers.append(names).toString();
     }
 
