@@ -35,7 +35,9 @@ class FailoverMessageTest {
         assertThat(onlooker.sent()).map(Notification::title).containsExactly("[test] CRITICAL: " + title);
         assertThat(onlooker.sent().get(0).text().lines())
                 .contains(
-                        "  still down: cad", "  now running on " + second + ": db", "  now running on " + third + ": web");
+                        "  still down: cad",
+                        "  now running on " + second + ": db",
+                        "  now running on " + third + ": web");
         assertThat(onlooker.loggedProblems()).singleElement().satisfies(event -> {
             assertThat(event.severity()).isEqualTo(Severity.ERROR);
             assertThat(event.text()).startsWith(title);
