@@ -242,7 +242,9 @@ test("the history lists a week's events, and its export has no formula", async (
   await shows("tbody", "has suspended automatic failover");
   await inspect("history");
   await page.getByLabel("Search events").fill("SUSPENDED onerror");
-  await eventually(async () => assert.equal(await page.locator("tbody tr").count(), 1));
+  // A suspension that lasts is also logged as a problem.
+  const matches = page.locator("tbody tr").filter({ hasNotText: "Automatic failover is suspended" });
+  await eventually(async () => assert.equal(await matches.count(), 1));
   const text = await saved("Export as CSV");
   assert.match(text, /^\ufeff"Time","Level",/);
   assert.ok(text.includes(MARKUP.replaceAll('"', '""')));
