@@ -181,7 +181,7 @@ public final class ClusterServiceServer implements BindableService {
                         cluster.submit(RequestCodec.read(method, request)).thenApply(done -> response(method, done)));
     }
 
-    /** Fills in those of the fields {@code effects}, {@code plan}, {@code notes} and {@code operation} that it has. */
+    /** Fills in those of the fields {@code effects}, {@code plan}, {@code notes}, {@code replicas} and {@code operation} that it has. */
     private static <R extends Message> R response(MethodDescriptor<?, R> method, Submitted done) {
         PrototypeMarshaller<R> type = (PrototypeMarshaller<R>) method.getResponseMarshaller();
         Message.Builder response =
@@ -191,6 +191,12 @@ public final class ClusterServiceServer implements BindableService {
             switch (field.getName()) {
                 case "effects" -> response.setField(field, done.effects());
                 case "plan" -> response.setField(field, RequestCodec.toProto(done.plan()));
+                case "replicas" ->
+                    response.setField(
+                            field,
+                            done.plan().replicas().stream()
+                                    .map(ReplicationResponses::of)
+                                    .toList());
                 case "notes" -> response.setField(field, done.plan().notes());
                 case "operation" -> {
                     // A dry run that has no plan to show is answered with an empty operation.

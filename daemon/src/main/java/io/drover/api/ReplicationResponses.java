@@ -1,9 +1,14 @@
 package io.drover.api;
 
+import io.drover.coordination.codec.ReplicationCodec;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.status.ReplicationAssessment;
+import io.drover.model.NodeId;
 import io.drover.model.vm.Replication;
+import io.drover.model.vm.VmRecord;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationStatus;
+import java.time.temporal.ChronoUnit;
 
 /** Builds the Hyper-V Replica part of a VM's status. Pure. */
 final class ReplicationResponses {
@@ -27,5 +32,25 @@ final class ReplicationResponses {
                         .setText(finding.text())
                         .setRemedy(finding.remedy()));
         return status.build();
+    }
+
+    static io.drover.proto.v1.ReplicaRecovery of(ReplicaRecovery recovery) {
+        VmRecord vm = recovery.vm();
+        var message = io.drover.proto.v1.ReplicaRecovery.newBuilder()
+                .setVm(vm.id().value())
+                .setSource(vm.phase().node().map(NodeId::value).orElse(""))
+                .setTarget(recovery.target().map(NodeId::value).orElse(""))
+                .setMemory(vm.spec().atRest().memory())
+                .setStartAction(vm.replica().startAction().label())
+                .addAllWarnings(recovery.warnings());
+        recovery.replica().ifPresent(replica -> {
+            replica.replication().age().map(Times::toProto).ifPresent(message::setCopyAge);
+            replica.safeUntil()
+                    .map(time -> Times.toProto(time.truncatedTo(ChronoUnit.SECONDS)))
+                    .ifPresent(message::setSafeUntil);
+        });
+        vm.replica().lastTest().ifPresent(test -> message.setLastTest(ReplicationCodec.toProto(test)));
+        recovery.obstacles().forEach(obstacle -> message.addObstacles(ObstacleCodec.toProto(obstacle)));
+        return message.build();
     }
 }

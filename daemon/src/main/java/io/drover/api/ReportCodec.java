@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.coordination.codec.Enums;
 import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.PolicyCodec;
+import io.drover.coordination.codec.ReplicationCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.CancelOrder;
@@ -54,6 +55,7 @@ public final class ReportCodec {
         orders.identifiers().forEach((vm, identifier) -> message.putIdentifiers(vm.value(), identifier));
         orders.closings().forEach(order -> FencingCodec.add(order, message));
         orders.observations().forEach(order -> message.addObservations(FencingCodec.toProto(order)));
+        orders.replicas().forEach(order -> message.addReplicaOrders(ReplicationCodec.toProto(order)));
         return message.addAllDisks(orders.disks())
                 .addAllResets(orders.resets().stream().map(VmId::value).toList())
                 .addAllResumes(orders.resumes().stream().map(VmId::value).toList())
@@ -88,7 +90,10 @@ public final class ReportCodec {
                 response.getClearedList().stream().map(VmId::new).toList(),
                 response.getResetsList().stream().map(VmId::new).toList(),
                 response.getResumesList().stream().map(VmId::new).toList(),
-                identifiers);
+                identifiers,
+                response.getReplicaOrdersList().stream()
+                        .flatMap(order -> ReplicationCodec.fromProto(order).stream())
+                        .toList());
     }
 
     private static Cancellation toProto(CancelOrder order) {

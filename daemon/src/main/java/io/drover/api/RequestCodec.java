@@ -132,6 +132,12 @@ public final class RequestCodec {
                 ClusterServiceGrpc.getKeepVmMethod(),
                 message -> new Request.KeepVm(
                         context(message.getContext()), new VmId(message.getVm()), NodeId.typed(message.getNode())));
+        reader(
+                ClusterServiceGrpc.getFailOverReplicasMethod(),
+                message -> replicas(message.getContext(), message.getVmsList(), message.getNode(), false));
+        reader(
+                ClusterServiceGrpc.getTestReplicasMethod(),
+                message -> replicas(message.getContext(), message.getVmsList(), message.getNode(), true));
         reader(ClusterServiceGrpc.getAddVmMethod(), RequestCodec::add);
         reader(ClusterServiceGrpc.getSetVmMethod(), RequestCodec::setVm);
     }
@@ -241,6 +247,11 @@ public final class RequestCodec {
                         ? MoveKind.LIVE
                         : Enums.MOVE_KIND.fromProto(message.getKind()),
                 StorageCodec.fromProto(message.getStorage()));
+    }
+
+    private static Request replicas(RequestContext context, List<String> vms, String node, boolean isTest) {
+        return new Request.FailOverReplicas(
+                context(context), vms.stream().map(VmId::new).toList(), optionalNode(node), isTest);
     }
 
     private static Request fence(FenceNodeRequest message) {

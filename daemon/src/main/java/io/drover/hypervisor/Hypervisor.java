@@ -192,4 +192,9 @@ public interface Hypervisor extends AutoCloseable {
     /** Closes connections. Guests keep running. */
     @Override
     void close();
+
+    /** Returns empty unless the hypervisor has Hyper-V Replica. */
+    default Optional<HostReplicas> replicas() {
+        return Optional.empty();
+    }
 }

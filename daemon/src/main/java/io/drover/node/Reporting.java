@@ -70,6 +70,7 @@ final class Reporting {
     private final LoadAverages guestLoads = new LoadAverages();
     private final LocalCapacity localRoom;
     private final Optional<WindowsNode> windows;
+    private final Optional<ReplicaTasks> replicas;
     private final List<Supplier<Optional<String>>> closedFor = new ArrayList<>();
     private volatile List<String> loginServers = List.of();
     private volatile int ensembleSize;
@@ -119,6 +120,15 @@ final class Reporting {
         this.devices = new DeviceTests(
                 self.id(), loop, ports.power(), node -> neighbours.address(node).isPresent());
         this.windows = ports.guests().management().map(host -> new WindowsNode(self.id(), loop, host, ports.log()));
+        this.replicas = ports.guests()
+                .replicas()
+                .map(host -> new ReplicaTasks(self.id(), loop, host, ports.log(), this::replicaChanged));
+    }
+
+    /** No assignment tells a node that its replica has become the VM, so the record is read again. */
+    private void replicaChanged(VmId vm) {
+        subject.ifPresent(now -> now.keeper.feed(new NodeEvent.RecordHinted(vm)));
+        changed();
     }
 
     /**
@@ -176,6 +186,7 @@ final class Reporting {
             loop.every(WATCHFUL, this::reportWhoIsMissed);
             devices.start();
             windows.ifPresent(WindowsNode::start);
+            replicas.ifPresent(ReplicaTasks::start);
         }
     }
 
@@ -288,6 +299,7 @@ final class Reporting {
         shares.check(orders.shares(), orders.disks());
         storage.ifPresent(inspections -> inspections.refresh(orders.shares().keySet()));
         windows.ifPresent(node -> node.orderIs(orders.windows()));
+        replicas.ifPresent(tasks -> tasks.obey(orders.replicas()));
         if (!orders.identifiers().isEmpty()) {
             subject.ifPresent(now -> now.keeper.feed(new NodeEvent.Named(orders.identifiers())));
         }
@@ -372,9 +384,7 @@ final class Reporting {
                         devices.faults(),
                         keeper.lastPoll().map(poll -> pollReport(poll, all)).orElse(PollReport.CURRENT)),
                 new AbilityReport(
-                        shares.addTo(keeper.abilities())
-                                .withLocalFolder(localRoom.latest())
-                                .withFailover(failoverFacts()),
+                        abilities(keeper),
                         FeatureLevel.NEWEST,
                         true,
                         !ports.moves().hasRegistrations(),
@@ -389,6 +399,13 @@ final class Reporting {
                 windows.flatMap(WindowsNode::membership),
                 ensembleSize,
                 Optional.of(observer.report()));
+    }
+
+    private HostAbilities abilities(GuestKeeper keeper) {
+        HostAbilities host = shares.addTo(keeper.abilities())
+                .withLocalFolder(localRoom.latest())
+                .withFailover(failoverFacts());
+        return replicas.map(tasks -> tasks.addTo(host)).orElse(host);
     }
 
     private PollReport pollReport(GuestPoll poll, List<GuestStatus> inventory) {

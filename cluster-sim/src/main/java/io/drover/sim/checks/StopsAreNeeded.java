@@ -147,7 +147,7 @@ final class StopsAreNeeded extends Invariant {
             case START -> order.isRestart();
             case MIGRATE -> order.steps().stream().noneMatch(step -> step.kind() == MoveKind.LIVE);
             case DRAIN, EVACUATE -> order.policy().force() || stopsInPlace(order);
-            case RESUME -> false;
+            case RESUME, REPLICA_FAILOVER, REPLICA_TEST -> false;
         };
     }
 

@@ -94,6 +94,8 @@ public final class MethodRoles {
                 ClusterServiceGrpc.getAddVmMethod(),
                 ClusterServiceGrpc.getRemoveVmMethod(),
                 ClusterServiceGrpc.getKeepVmMethod(),
+                ClusterServiceGrpc.getFailOverReplicasMethod(),
+                ClusterServiceGrpc.getTestReplicasMethod(),
                 ClusterServiceGrpc.getSetVmMethod(),
                 HostServiceGrpc.getLeaveMethod(),
                 RehearsalServiceGrpc.getRehearseMethod(),

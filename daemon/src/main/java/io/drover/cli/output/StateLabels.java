@@ -162,6 +162,8 @@ public final class StateLabels {
                                 : "restart of ")
                         + object;
             case OPERATION_KIND_STOP -> "stop of " + (object.isEmpty() ? "the cluster" : object);
+            case OPERATION_KIND_REPLICA_FAILOVER -> "replica failover";
+            case OPERATION_KIND_REPLICA_TEST -> "replica test";
             case OPERATION_KIND_UNSPECIFIED, UNRECOGNIZED -> "operation on " + object;
         };
     }

@@ -91,7 +91,7 @@ public final class OperationCodec {
             case EVACUATE -> Purpose.FAILING_HOST;
             case STOP -> Purpose.PREEMPTION;
             case MIGRATE -> Purpose.PLACEMENT;
-            case START -> Purpose.REQUEST;
+            case START, REPLICA_FAILOVER, REPLICA_TEST -> Purpose.REQUEST;
         };
     }
 

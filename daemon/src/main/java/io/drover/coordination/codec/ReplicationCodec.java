@@ -1,15 +1,21 @@
 package io.drover.coordination.codec;
 
 import io.drover.model.Labelled;
+import io.drover.model.OperationId;
+import io.drover.model.VmId;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.report.ReplicaResult;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.ReplicationReport;
 import java.util.Optional;
 
-/** Converts what hosts report about Hyper-V Replica. A label of a newer release reads as unknown. */
-final class ReplicationCodec {
+/** Converts the reports, orders and records about Hyper-V Replica. A label of a newer release reads as unknown. */
+public final class ReplicationCodec {
     private ReplicationCodec() {}
 
     static ReplicationReport toProto(Replication copy) {
@@ -21,7 +27,12 @@ final class ReplicationCodec {
                 .addAllExcludedDisks(copy.excludedDisks())
                 .addAllDiskSizes(copy.diskSizes())
                 .addAllSwitches(copy.switches())
-                .setReplicaServer(copy.isReplicaServer());
+                .setReplicaServer(copy.isReplicaServer())
+                .setStartAction(copy.startAction().label())
+                .setExtended(copy.isExtended())
+                .setClusterRole(copy.isClusterRole());
+        copy.arrivedAt().map(Times::toProto).ifPresent(message::setArrivedAt);
+        copy.dataAge().map(Times::toProto).ifPresent(message::setDataAge);
         copy.age().map(Times::toProto).ifPresent(message::setAge);
         return message.build();
     }
@@ -36,6 +47,74 @@ final class ReplicationCodec {
                 message.getExcludedDisksList(),
                 message.getDiskSizesList(),
                 message.getSwitchesList(),
-                message.getReplicaServer());
+                message.getReplicaServer(),
+                startAction(message.getStartAction()),
+                message.getExtended(),
+                message.getClusterRole(),
+                message.hasArrivedAt() ? Optional.of(Times.fromProto(message.getArrivedAt())) : Optional.empty(),
+                message.hasDataAge() ? Optional.of(Times.fromProto(message.getDataAge())) : Optional.empty());
+    }
+
+    private static StartAction startAction(String label) {
+        return Labelled.find(StartAction.class, label).orElse(StartAction.UNKNOWN);
+    }
+
+    static io.drover.proto.v1.ReplicaRecord toProto(ReplicaRecord replica) {
+        var message = io.drover.proto.v1.ReplicaRecord.newBuilder()
+                .setStartAction(replica.startAction().label())
+                .setFailoverPending(replica.isFailoverPending());
+        replica.lastTest().ifPresent(test -> message.setLastTest(toProto(test)));
+        return message.build();
+    }
+
+    static ReplicaRecord fromProto(io.drover.proto.v1.ReplicaRecord message) {
+        return new ReplicaRecord(
+                startAction(message.getStartAction()),
+                message.getFailoverPending(),
+                message.hasLastTest() ? Optional.of(fromProto(message.getLastTest())) : Optional.empty());
+    }
+
+    public static io.drover.proto.v1.ReplicaTest toProto(ReplicaRecord.TestResult test) {
+        return io.drover.proto.v1.ReplicaTest.newBuilder()
+                .setOperation(test.operation().value())
+                .setAt(Times.toProto(test.at()))
+                .setPassed(test.hasPassed())
+                .build();
+    }
+
+    private static ReplicaRecord.TestResult fromProto(io.drover.proto.v1.ReplicaTest message) {
+        return new ReplicaRecord.TestResult(
+                new OperationId(message.getOperation()), Times.fromProto(message.getAt()), message.getPassed());
+    }
+
+    public static io.drover.proto.v1.ReplicaOrder toProto(ReplicaOrder order) {
+        return io.drover.proto.v1.ReplicaOrder.newBuilder()
+                .setKind(order.kind().label())
+                .setVm(order.vm().value())
+                .setHypervisorId(order.hypervisorId())
+                .setOperation(order.operation().map(OperationId::value).orElse(""))
+                .build();
+    }
+
+    /** Returns empty for an order that only a newer release knows. */
+    public static Optional<ReplicaOrder> fromProto(io.drover.proto.v1.ReplicaOrder message) {
+        Optional<OperationId> operation =
+                Optional.of(message.getOperation()).filter(id -> !id.isEmpty()).map(OperationId::new);
+        return Labelled.find(ReplicaOrder.Kind.class, message.getKind())
+                .map(kind -> new ReplicaOrder(kind, new VmId(message.getVm()), message.getHypervisorId(), operation));
+    }
+
+    static io.drover.proto.v1.ReplicaResult toProto(ReplicaResult result) {
+        return io.drover.proto.v1.ReplicaResult.newBuilder()
+                .setOrder(toProto(result.order()))
+                .setOutcome(result.outcome().label())
+                .setText(result.text())
+                .build();
+    }
+
+    static Optional<ReplicaResult> fromProto(io.drover.proto.v1.ReplicaResult message) {
+        ReplicaResult.Outcome outcome =
+                Labelled.find(ReplicaResult.Outcome.class, message.getOutcome()).orElse(ReplicaResult.Outcome.FAILED);
+        return fromProto(message.getOrder()).map(order -> new ReplicaResult(order, outcome, message.getText()));
     }
 }

@@ -60,6 +60,7 @@ public final class TraitsCodec {
             message.setFailover(FailoverFactsCodec.toProto(host.failover()));
         }
         host.replications().forEach((guid, copy) -> message.putReplications(guid, ReplicationCodec.toProto(copy)));
+        host.replicaResults().forEach(result -> message.addReplicaResults(ReplicationCodec.toProto(result)));
         host.lostConfigurations().forEach(vm -> message.addLostConfigurations(vm.value()));
         host.copies().forEach(vm -> message.addCopies(vm.value()));
         host.copyReports().forEach((vm, copy) -> message.putCopyReports(vm.value(), toProto(copy)));
@@ -99,7 +100,10 @@ public final class TraitsCodec {
                 message.getReplicationsMap().entrySet().stream()
                         .collect(Collectors.toMap(
                                 Map.Entry::getKey, each -> ReplicationCodec.fromProto(each.getValue()))),
-                message.getLostConfigurationsList().stream().map(VmId::new).collect(Collectors.toSet()));
+                message.getLostConfigurationsList().stream().map(VmId::new).collect(Collectors.toSet()),
+                message.getReplicaResultsList().stream()
+                        .flatMap(result -> ReplicationCodec.fromProto(result).stream())
+                        .toList());
     }
 
     /** Returns the shares sorted by name. */

@@ -11,6 +11,7 @@ import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.SavedState;
 import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.StopRequest;
@@ -63,6 +64,9 @@ public final class VmCodec {
         if (vm.isShutdownPending()) {
             message.setShutdownPending(true);
         }
+        if (!vm.replica().equals(ReplicaRecord.NONE)) {
+            message.setReplica(ReplicationCodec.toProto(vm.replica()));
+        }
         vm.otherCopies().forEach(copy -> message.addOtherCopies(toProto(copy)));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.setSavedState(toProto(vm.savedState()));
@@ -91,7 +95,8 @@ public final class VmCodec {
                 fromProto(message.getSavedState()),
                 message.getOtherCopiesList().stream().map(VmCodec::fromProto).toList(),
                 message.hasForcedStop() ? Optional.of(new OperationId(message.getForcedStop())) : Optional.empty(),
-                message.getShutdownPending());
+                message.getShutdownPending(),
+                ReplicationCodec.fromProto(message.getReplica()));
     }
 
     private static io.drover.proto.v1.OtherCopy toProto(OtherCopy copy) {
@@ -194,6 +199,9 @@ public final class VmCodec {
         // Older agents refuse a request with a field that they do not know, and the usual values need none.
         if (spec.care() == ProtectionLevel.PROTECTED) {
             message.clearCare();
+        }
+        if (!spec.prepareReplica()) {
+            message.clearPrepareReplica();
         }
         if (spec.isCareProvisional()) {
             message.setCareProvisional(true);

@@ -30,6 +30,7 @@ import io.drover.engine.coordinator.scheduling.automatic.FailedVmRetries;
 import io.drover.engine.coordinator.scheduling.automatic.GuestShutdowns;
 import io.drover.engine.coordinator.scheduling.automatic.JointPlan;
 import io.drover.engine.coordinator.scheduling.automatic.RebootFailback;
+import io.drover.engine.coordinator.scheduling.automatic.ReplicaRecords;
 import io.drover.engine.coordinator.scheduling.automatic.RuleRepair;
 import io.drover.engine.coordinator.scheduling.automatic.ShutdownDrain;
 import io.drover.engine.coordinator.scheduling.automatic.Strays;
@@ -71,6 +72,7 @@ public final class Coordinator {
         Quarantine.advance(round);
         PowerCycles.advance(round);
         CopyRecords.advance(round);
+        ReplicaRecords.advance(round);
         Failover.release(round);
         Strays.advance(round);
         GuestShutdowns.advance(round);

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.ObservationOrder;
+import io.drover.model.report.ReplicaOrder;
 import io.drover.model.windows.WindowsOrder;
 import java.util.Collections;
 import java.util.List;
@@ -29,6 +30,7 @@ import java.util.TreeSet;
  * @param resets the node's guests that are to be reset, if they are still silent
  * @param resumes the node's paused guests that an operator has asked to start
  * @param identifiers which guest each of these names means; see {@link GuestNames}
+ * @param replicas what to do with its copies of replicated VMs
  */
 public record NodeOrders(
         List<CancelOrder> cancellations,
@@ -42,7 +44,8 @@ public record NodeOrders(
         List<VmId> cleared,
         List<VmId> resets,
         List<VmId> resumes,
-        Map<VmId, String> identifiers) {
+        Map<VmId, String> identifiers,
+        List<ReplicaOrder> replicas) {
     public static final NodeOrders NONE = new NodeOrders(
             List.of(),
             new TreeSet<>(),
@@ -55,7 +58,8 @@ public record NodeOrders(
             List.of(),
             List.of(),
             List.of(),
-            Map.of());
+            Map.of(),
+            List.of());
 
     public NodeOrders {
         cancellations = List.copyOf(cancellations);
@@ -70,6 +74,7 @@ public record NodeOrders(
         cleared = List.copyOf(cleared);
         resets = List.copyOf(resets);
         resumes = List.copyOf(resumes);
+        replicas = List.copyOf(replicas);
         identifiers = identifiers.isEmpty() ? Map.of() : Collections.unmodifiableMap(new TreeMap<>(identifiers));
     }
 }

@@ -163,6 +163,13 @@ public record Host(
         return copy().abilities(abilities.withoutSuspicions()).build();
     }
 
+    /** Returns this host for VMs that are to start from the copies that it has. */
+    public Host forReplicas() {
+        return copy().stale(Set.of())
+                .abilities(abilities.withoutSuspicions().withCopies(Set.of()))
+                .build();
+    }
+
     private HostBuilder copy() {
         return HostBuilder.builder(this);
     }

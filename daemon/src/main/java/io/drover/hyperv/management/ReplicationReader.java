@@ -11,6 +11,7 @@ import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.StartAction;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
@@ -139,7 +140,12 @@ final class ReplicationReader {
                 excluded,
                 sizes.contains(0L) ? List.of() : sizes,
                 List.copyOf(switches),
-                host.isReplicaServer()));
+                host.isReplicaServer(),
+                StartAction.UNKNOWN,
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty()));
     }
 
     private static Optional<Duration> age(CimInstance relationship, Instant now) {

@@ -125,6 +125,11 @@ public record Operation(
                 && steps.stream().anyMatch(step -> step.source().isPresent());
     }
 
+    /** Returns the steps that act on their VMs. Those of a Replica test act only on test copies. */
+    public List<OperationStep> stepsOnVms() {
+        return kind == OperationKind.REPLICA_TEST ? List.of() : steps;
+    }
+
     public Optional<OperationStep> step(VmId vm) {
         return steps.stream().filter(step -> step.vm().equals(vm)).findFirst();
     }

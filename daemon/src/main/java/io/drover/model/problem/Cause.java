@@ -78,6 +78,8 @@ public enum Cause implements Labelled {
 
     /** A replica or restored copy has taken the VM's place. */
     CONFLICTING_COPY,
+    /** Hyper-V has yet to fail over to the VM's replica. */
+    REPLICA_FAILOVER,
 
     /** The guest does not answer. */
     NO_HEARTBEAT,

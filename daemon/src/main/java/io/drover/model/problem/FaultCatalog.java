@@ -378,6 +378,11 @@ public final class FaultCatalog {
         return "restart the agent; or switch the host off, then: drover node confirm-dead " + node + " --reason TEXT";
     }
 
+    /** Says how to recover the replicated VMs of a host that is lost. */
+    public static String failOverReplicas(String node) {
+        return "recover its VMs from their replicas: drover replica failover --node " + node;
+    }
+
     /** Words a fault's remedy. Returns nothing for a remedy that the fault's own sentence names. */
     public static String toDo(Fault fault) {
         String subject = fault.subject();
@@ -395,6 +400,10 @@ public final class FaultCatalog {
             case ARM -> "when the work is done, resume automatic failover: drover arm";
             case RESTART_AGENT -> restartAgent(subject);
             case START_HOST -> "start the host and its agent; it rejoins by itself";
+            case FAIL_OVER_REPLICAS ->
+                "start the host and its agent; if it is lost, "
+                        + failOverReplicas(
+                                fault.kind() == FaultKind.FAILOVER ? Summaries.names(fault.nodes()) : subject);
             case CHECK_HOST ->
                 "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
                         + " --reason TEXT";

@@ -53,6 +53,8 @@ public enum FaultRemedy implements Labelled {
 
     /** Start the host and its agent. */
     START_HOST,
+    /** Start the host, or else fail its VMs over to their replicas. */
+    FAIL_OVER_REPLICAS,
 
     /** Restart the host's agent, or switch the host off and confirm that. */
     RESTART_AGENT,

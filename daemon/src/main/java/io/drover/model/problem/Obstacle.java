@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Optional;
 
 /**
- * What keeps a VM from a host, from moving, or from failing over. {@link Obstacles} makes all of them. Immutable.
+ * What keeps a VM from a host, from moving, or from failing over. {@link Obstacles} and {@link ReplicaObstacles} make them. Immutable.
  *
  * @param vm the VM that is held up; empty if any VM would be
  * @param host the host at which it lies; empty if it lies at no single host

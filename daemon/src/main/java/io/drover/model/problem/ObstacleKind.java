@@ -90,7 +90,19 @@ public enum ObstacleKind implements Labelled {
     /** Another VM may take the capacity. The cause is that VM. */
     ROOM_CONTESTED,
     /** The VM starts after one that would not run. The cause is that VM. */
-    DEPENDENCY;
+    DEPENDENCY,
+    /** No node that is in contact reports a replica of the VM. */
+    NO_REPLICA,
+    /** The replica's state does not allow a failover. The cause is the label of that state. */
+    REPLICA_NOT_READY,
+    /** The VM uses extended replication. */
+    EXTENDED_REPLICATION,
+    /** The VM is a role of a Windows failover cluster. */
+    CLUSTER_ROLE,
+    /** The VM is highly available, so it fails over without its replica. */
+    HIGHLY_AVAILABLE,
+    /** The VM's host is not confirmed to be off, or the VM may run on another host. */
+    NOT_CONFIRMED_OFF;
 
     /** Whether the VM is not meant to fail over. */
     public boolean isOptOut() {

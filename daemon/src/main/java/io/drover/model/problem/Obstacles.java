@@ -547,7 +547,7 @@ public final class Obstacles {
         return of(kind, "", parts, new Obstacle.Wording(why, why, remedy));
     }
 
-    private static Obstacle of(ObstacleKind kind, String cause, String why, String remedy) {
+    static Obstacle of(ObstacleKind kind, String cause, String why, String remedy) {
         return of(kind, cause, List.of(), new Obstacle.Wording(why, why, remedy));
     }
 

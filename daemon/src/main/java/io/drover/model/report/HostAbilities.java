@@ -36,6 +36,7 @@ import java.util.Set;
  * @param localFolder empty if it takes no VMs with local files
  * @param replications its replicated VMs and its replicas, by upper-case GUID
  * @param lostConfigurations its VMs whose configuration file is gone
+ * @param replicaResults the last result of each standing order
  */
 @RecordBuilder
 public record HostAbilities(
@@ -50,7 +51,8 @@ public record HostAbilities(
         Optional<LocalFolder> localFolder,
         FailoverFacts failover,
         Map<String, Replication> replications,
-        Set<VmId> lostConfigurations)
+        Set<VmId> lostConfigurations,
+        List<ReplicaResult> replicaResults)
         implements HostAbilitiesBuilder.With {
     public static final HostAbilities UNKNOWN = new HostAbilities(
             "",
@@ -64,7 +66,8 @@ public record HostAbilities(
             Optional.empty(),
             FailoverFacts.UNKNOWN,
             Map.of(),
-            Set.of());
+            Set.of(),
+            List.of());
 
     public HostAbilities {
         offers = Map.copyOf(offers);
@@ -76,6 +79,7 @@ public record HostAbilities(
         retired = Map.copyOf(retired);
         replications = Map.copyOf(replications);
         lostConfigurations = Set.copyOf(lostConfigurations);
+        replicaResults = List.copyOf(replicaResults);
     }
 
     /** Returns why the host cannot run a VM, or empty if it can as far as is known. */
@@ -227,5 +231,10 @@ public record HostAbilities(
 
     public ShareReach reach(String share) {
         return shares.getOrDefault(share, ShareReach.UNKNOWN);
+    }
+
+    /** Returns the host's copy of a VM, if that takes part in Hyper-V Replica. */
+    public Optional<Replication> replicationOf(VmSpec vm) {
+        return replications.isEmpty() ? Optional.empty() : Optional.ofNullable(replications.get(Replication.keyOf(vm)));
     }
 }

@@ -72,8 +72,11 @@ public final class FeatureLevel {
     /** Records list each {@link OtherCopy}. Earlier versions would start the VM beside a conflicting one. */
     public static final int OTHER_COPIES = 7;
 
+    /** VMs may fail over to their replicas. Earlier versions could not read those operations, and would not finish them. */
+    public static final int REPLICA_FAILOVER = 8;
+
     /** The highest level that this version knows. */
-    public static final int NEWEST = MOVED_STATE_FILES;
+    public static final int NEWEST = REPLICA_FAILOVER;
 
     private FeatureLevel() {}
 }

@@ -3,7 +3,9 @@ package io.drover.model.vm;
 import io.drover.model.text.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 
 /**
@@ -16,6 +18,11 @@ import java.util.Optional;
  * @param diskSizes the sizes of the other disks in bytes, ascending; empty unless all are known
  * @param switches the virtual switches that this copy is configured to use
  * @param isReplicaServer whether its host is known to accept replication
+ * @param isExtended whether this copy sends or receives extended replication
+ * @param isClusterRole whether a Windows failover cluster manages this copy
+ * @param arrivedAt when the last copy arrived, by the host's clock; present whenever {@code age} is
+ * @param dataAge a replica has all that was written longer ago than this; empty if that is unknown. The node derives it
+ *     from successive arrivals, so a survey leaves it empty
  */
 @RecordBuilder
 public record Replication(
@@ -27,7 +34,12 @@ public record Replication(
         List<String> excludedDisks,
         List<Long> diskSizes,
         List<String> switches,
-        boolean isReplicaServer)
+        boolean isReplicaServer,
+        StartAction startAction,
+        boolean isExtended,
+        boolean isClusterRole,
+        Optional<Instant> arrivedAt,
+        Optional<Duration> dataAge)
         implements ReplicationBuilder.With {
     public Replication {
         peer = Printable.line(peer);
@@ -47,11 +59,21 @@ public record Replication(
                 List.of(),
                 List.of(),
                 List.of(),
-                false);
+                false,
+                StartAction.UNKNOWN,
+                false,
+                false,
+                Optional.empty(),
+                Optional.empty());
     }
 
     /** Returns what can still be said once this description is out of date. */
     public Replication outdated() {
         return unknown(role).withPeer(peer).withInterval(interval);
+    }
+
+    /** Returns the key under which hosts report the copies of a VM. */
+    public static String keyOf(VmSpec vm) {
+        return vm.hypervisorId().toUpperCase(Locale.ROOT);
     }
 }

@@ -46,7 +46,8 @@ public record VmRecord(
         SavedState savedState,
         List<OtherCopy> otherCopies,
         Optional<OperationId> forcedStop,
-        boolean isShutdownPending) {
+        boolean isShutdownPending,
+        ReplicaRecord replica) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
@@ -90,7 +91,8 @@ public record VmRecord(
                 SavedState.UNKNOWN,
                 List.of(),
                 Optional.empty(),
-                false);
+                false,
+                ReplicaRecord.NONE);
     }
 
     /** A VM that has just been added and runs nowhere. */
@@ -102,6 +104,7 @@ public record VmRecord(
                 .failures(List.of())
                 .savedState(SavedState.UNKNOWN)
                 .otherCopies(List.of())
+                .replica(ReplicaRecord.NONE)
                 .build();
     }
 
@@ -319,6 +322,10 @@ public record VmRecord(
 
     public VmRecord withOtherCopies(List<OtherCopy> copies) {
         return next().otherCopies(copies).build();
+    }
+
+    public VmRecord withReplica(ReplicaRecord replica) {
+        return next().replica(replica).build();
     }
 
     public Optional<OtherCopy> copyOn(NodeId node) {

@@ -128,6 +128,13 @@ public record VmSpec(
                         + " available (protected)")
         ProtectionLevel care,
 
+        @Setting(
+                label = "Prepared for Replica failover",
+                byDefault = "false",
+                help = "whether Drover, not Hyper-V, starts a replicated VM after a boot, so that its old"
+                        + " copy stays off after a failover")
+        boolean prepareReplica,
+
         VmTraits traits,
         boolean isCareProvisional,
         boolean isUnleased,

@@ -16,6 +16,7 @@ import io.drover.node.port.Guests;
 import io.drover.node.port.Loop;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
+import io.drover.node.port.ReplicaCalls;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -136,5 +137,10 @@ public final class TimedGuests implements Guests {
     @Override
     public Optional<Management> management() {
         return guests.management();
+    }
+
+    @Override
+    public Optional<ReplicaCalls> replicas() {
+        return guests.replicas();
     }
 }

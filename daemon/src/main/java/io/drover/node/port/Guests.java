@@ -92,4 +92,9 @@ public interface Guests {
     default Optional<Management> management() {
         return Optional.empty();
     }
+
+    /** Returns empty unless the hypervisor has Hyper-V Replica. */
+    default Optional<ReplicaCalls> replicas() {
+        return Optional.empty();
+    }
 }

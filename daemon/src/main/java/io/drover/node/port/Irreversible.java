@@ -135,6 +135,11 @@ public final class Irreversible implements ScratchRemovals {
         return host.tidy(vm, generation, announcer(vm.id(), permit));
     }
 
+    /** See {@link ReplicaCalls#removeTestCopies}. The acts are worded to follow the node's name. */
+    public CompletionStage<Void> removeTestCopies(ReplicaCalls host, NodeId node) {
+        return host.removeTestCopies((act, grounds) -> tell(Severity.INFO, EventKind.NODE, node, act, grounds));
+    }
+
     private Announcer announcer(VmId vm, Permit permit) {
         return (act, grounds) -> {
             permit.check();

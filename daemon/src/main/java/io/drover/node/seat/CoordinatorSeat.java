@@ -291,7 +291,8 @@ public final class CoordinatorSeat implements Election.Listener {
                 StartOrder.cleared(view, report),
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),
-                GuestNames.orders(mirror.records().vms(), waiting, report));
+                GuestNames.orders(mirror.records().vms(), waiting, report),
+                mirror.records().replicaOrders(report));
     }
 
     private boolean isWitness(NodeId node) {

@@ -9,6 +9,7 @@ import io.drover.coordination.StepPages;
 import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.engine.coordinator.CancelOrder;
+import io.drover.engine.coordinator.ReplicaOrders;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -22,6 +23,8 @@ import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.StepPage;
 import io.drover.model.report.HostAbilities;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.ReplicaOrder;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.VmRecord;
@@ -161,6 +164,10 @@ final class KnownRecords {
         orders.addAll(CancelOrder.forTarget(vms, node, isGone));
         orders.addAll(CancelOrder.forLostStorage(vms, node, hosts));
         return orders;
+    }
+
+    List<ReplicaOrder> replicaOrders(NodeReport report) {
+        return ReplicaOrders.due(vms, operations.values(), report);
     }
 
     /** Builds a view from the records and reports. */

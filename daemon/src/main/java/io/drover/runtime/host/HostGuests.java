@@ -34,6 +34,7 @@ import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
+import io.drover.node.port.ReplicaCalls;
 import io.drover.runtime.process.Workers;
 import io.drover.transport.TargetInquiries;
 import java.io.IOException;
@@ -187,6 +188,11 @@ public final class HostGuests implements Guests, GuestMoves {
     @Override
     public Optional<Management> management() {
         return hypervisor.management().map(Managed::new);
+    }
+
+    @Override
+    public Optional<ReplicaCalls> replicas() {
+        return hypervisor.replicas().map(host -> new WorkerReplicaCalls(host, workers));
     }
 
     @Override

@@ -65,6 +65,7 @@ import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
 import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.SavedState;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.StorageMove;
@@ -129,6 +130,7 @@ final class Samples {
                 Optional.of(MachineSpec.of(
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
                 ProtectionLevel.MOVED,
+                false,
                 new VmTraits(
                         "HV1",
                         1L << 30,
@@ -162,7 +164,8 @@ final class Samples {
                 SavedState.UNKNOWN,
                 List.of(),
                 Optional.empty(),
-                false);
+                false,
+                ReplicaRecord.NONE);
     }
 
     static VmRecord givenUpVm() {

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.failover;
 import io.drover.engine.coordinator.failover.FencingRule.HandleLimit;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;

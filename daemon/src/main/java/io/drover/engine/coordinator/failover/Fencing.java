@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.lease.ReleaseProof;
 import io.drover.model.NodeId;

@@ -4,6 +4,8 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.model.NodeId;
 import io.drover.model.event.Grounds;
@@ -103,7 +105,8 @@ public final class FencingDuties {
         }
         boolean mayRunGuests = !NodeStates.isGone(record)
                 || !record.unmanaged().vms().isEmpty()
-                || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isFreedByPowerOff());
+                || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isFreedByPowerOff())
+                || (!record.isConfirmedOff() && Replicas.canRecoverAny(view, node.id()));
         return record.powerCycle().isPresent()
                 || (record.incarnation() > 0
                         && mayRunGuests

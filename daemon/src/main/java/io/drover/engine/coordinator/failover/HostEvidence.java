@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.failover.FencingRule.Liveness;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.failover;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;

@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.scheduling.targets.Starts;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.coordinator.view.UpdatedHost;

@@ -51,6 +51,12 @@ final class CancelRequests {
         if (operation.kind() == OperationKind.START || operation.kind() == OperationKind.STOP) {
             return Optional.of(power(what, operation));
         }
+        if (operation.kind() == OperationKind.REPLICA_FAILOVER) {
+            return Optional.of(Verdicts.refused(
+                    what,
+                    "a failover to a replica is not undone",
+                    "to keep it off: drover vm stop " + request.vm().argument()));
+        }
         OperationStep step = operation.step(request.vm()).orElseThrow();
         if (operation.vm().isPresent() || (step.state() == StepState.RUNNING && step.kind() == MoveKind.LIVE)) {
             return Optional.empty();

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.failover.ObservationPlan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.model.NodeId;
@@ -99,7 +100,8 @@ final class FencingRequests {
         boolean isNews = !record.isConfirmedOff()
                 && (record.powerCycle().isPresent()
                         || ObservationPlan.isObserved(found.get(), view)
-                        || !view.vms().on(record.id()).isEmpty());
+                        || !view.vms().on(record.id()).isEmpty()
+                        || Replicas.canRecoverAny(view, record.id()));
         Optional<Verdict> refusal = settled(record, what)
                 .filter(unused -> !isNews)
                 .or(() -> confirmRefusal(view, request, found.get(), what));

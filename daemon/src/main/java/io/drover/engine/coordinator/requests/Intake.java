@@ -49,6 +49,8 @@ public final class Intake {
             return VmRequests.stop(view, stop);
         } else if (request instanceof Request.KeepVm keep) {
             return KeepRequests.keep(view, keep);
+        } else if (request instanceof Request.FailOverReplicas replicas) {
+            return ReplicaRequests.answer(view, replicas);
         } else if (request instanceof Request.MigrateVm migrate) {
             return MigrateRequests.migrate(view, migrate);
         } else if (request instanceof Request.SetVm set) {

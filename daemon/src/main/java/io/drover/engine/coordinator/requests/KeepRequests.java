@@ -1,7 +1,7 @@
 package io.drover.engine.coordinator.requests;
 
 import io.drover.engine.coordinator.round.Round;
-import io.drover.engine.coordinator.scheduling.automatic.CopyRecords;
+import io.drover.engine.coordinator.scheduling.targets.CopyChoices;
 import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
@@ -58,7 +58,7 @@ final class KeepRequests {
         }
         Round round = new Round(view);
         if (!vm.conflictingHosts().isEmpty()) {
-            VmRecord next = CopyRecords.withoutConflicts(vm, view.now());
+            VmRecord next = CopyChoices.withoutConflicts(vm, view.now());
             round.put(next, effects(view, vm, next, request, "remains the original, and may start again"));
         }
         return accepted(round);
@@ -81,7 +81,7 @@ final class KeepRequests {
                             + vm.id().argument() + "'");
         }
         Round round = new Round(view);
-        VmRecord next = CopyRecords.replacedByCopy(view, vm, request.node());
+        VmRecord next = CopyChoices.replacedByCopy(view, vm, request.node());
         round.put(
                 next,
                 Set.of(request.node()),

@@ -46,6 +46,12 @@ public final class References {
             return new Request.StopVm(context, vm(view, stop.vm()), stop.turnOff());
         } else if (request instanceof Request.KeepVm keep) {
             return new Request.KeepVm(context, vm(view, keep.vm()), nodeInAnyCase(view, keep.node()));
+        } else if (request instanceof Request.FailOverReplicas replicas) {
+            return new Request.FailOverReplicas(
+                    context,
+                    vms(view, replicas.vms()),
+                    replicas.node().map(name -> nodeInAnyCase(view, name)),
+                    replicas.isTest());
         } else if (request instanceof Request.MigrateVm move) {
             return new Request.MigrateVm(
                     context, vm(view, move.vm()), node(view, move.target()), move.kind(), move.storage());

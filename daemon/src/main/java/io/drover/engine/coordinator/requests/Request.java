@@ -112,6 +112,22 @@ public sealed interface Request {
     record KeepVm(Context context, VmId vm, NodeId node) implements Request {}
 
     /**
+     * Fail VMs over to their Hyper-V replicas, or only test those. It names either VMs or a node.
+     *
+     * @param node stands for its VMs
+     */
+    record FailOverReplicas(Context context, List<VmId> vms, Optional<NodeId> node, boolean isTest) implements Request {
+        public FailOverReplicas {
+            vms = List.copyOf(vms);
+            if (vms.isEmpty() == node.isEmpty()) {
+                throw new IllegalArgumentException(
+                        "replicas: " + (vms.isEmpty() ? "nothing is" : "both VMs and a node are")
+                                + " named (expected: either VMs or a node)");
+            }
+        }
+    }
+
+    /**
      * Move a VM and the VMs that must stay with it.
      *
      * @param target if empty, placement chooses; with {@code storage}, empty means the current node

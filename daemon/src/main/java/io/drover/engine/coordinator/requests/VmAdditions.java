@@ -138,6 +138,7 @@ final class VmAdditions {
                 .or(() -> Verdicts.unlessStorable(view, what, id))
                 .or(() -> Verdicts.unlessOrderly(view, what, request.spec()))
                 .or(() -> ProtectionLevels.unlessStorable(view, what, request.spec()))
+                .or(() -> ReplicaRequests.unlessPreparable(view, what, request.spec()))
                 .or(() -> NewMachines.refusal(view, what, request.spec()))
                 .or(() ->
                         view.isUnreadable(id) ? Optional.of(Verdicts.unreadable("VM '" + id + "'")) : Optional.empty())

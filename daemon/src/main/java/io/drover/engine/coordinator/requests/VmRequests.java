@@ -15,6 +15,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FailureHistory;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Whereabouts;
 import io.drover.engine.placement.Choice;
@@ -160,6 +161,12 @@ final class VmRequests {
         if (vm.isBlockedByCopy()) {
             Obstacle conflict = Obstacles.conflictingCopy(vm);
             return Verdicts.refused(what, conflict.why(), conflict.remedy());
+        }
+        if (vm.replica().isFailoverPending()) {
+            return Verdicts.refused(
+                    what,
+                    "it is " + Replicas.pendingFailover(view, vm),
+                    "drover vm show " + vm.id().argument());
         }
         boolean isAtRest = vm.phase() instanceof Phase.Stopped
                 || vm.has(OutsideAct.Kind.SAVED)
@@ -353,7 +360,7 @@ final class VmRequests {
     }
 
     /** A start cancels a stop in progress, and vice versa. Steps of node operations end on their own. */
-    private static void cancelOthers(Round round, VmRecord vm) {
+    static void cancelOthers(Round round, VmRecord vm) {
         round.operationOn(vm.id())
                 .filter(operation -> operation.vm().isPresent())
                 .ifPresent(operation -> round.put(operation.cancelling()));

@@ -44,6 +44,9 @@ final class VmSettings {
         }
         Optional<Verdict> refusal = Resizing.refusal(view, vm, next)
                 .or(() -> ProtectionLevels.refusal(view, vm, next))
+                .or(() -> vm.spec().prepareReplica()
+                        ? Optional.empty()
+                        : ReplicaRequests.unlessPreparable(view, "VM '" + vm.id() + "' is not changed", next))
                 .or(() -> Verdicts.unlessOrderly(view, "VM '" + vm.id() + "' is not changed", next));
         if (refusal.isPresent()) {
             return refusal.get();

@@ -69,7 +69,7 @@ public final class Round {
 
         this.occupancy = new Occupancy(view, nodes, this::evacuated);
         running().stream()
-                .flatMap(operation -> operation.steps().stream())
+                .flatMap(operation -> operation.stepsOnVms().stream())
                 .filter(step -> step.kind() != MoveKind.LIVE && step.state() == StepState.RUNNING)
                 .forEach(step -> step.target().ifPresent(target -> keepMemory(step.vm(), target)));
         running().stream()
@@ -151,7 +151,7 @@ public final class Round {
         if (known == null) {
             known = new HashMap<>();
             for (Operation operation : running()) {
-                for (OperationStep step : operation.steps()) {
+                for (OperationStep step : operation.stepsOnVms()) {
                     if (!step.state().isFinal()) {
                         known.putIfAbsent(step.vm(), operation);
                     }

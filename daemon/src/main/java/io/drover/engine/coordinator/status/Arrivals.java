@@ -108,9 +108,11 @@ public final class Arrivals {
     private static String text(Placing placing, NodeId node) {
         Operation operation = placing.operation;
         String way = placing.step.source().map(source -> " from " + source).orElse("") + " to " + node;
-        String what = operation.kind() == OperationKind.START
-                ? "it was started on " + node
-                : placing.step.kind() == MoveKind.LIVE ? "it moved live" + way : "it was stopped and moved" + way;
+        String what = switch (operation.kind()) {
+            case START -> "it was started on " + node;
+            case REPLICA_FAILOVER -> "it failed over to its replica on " + node;
+            default -> (placing.step.kind() == MoveKind.LIVE ? "it moved live" : "it was stopped and moved") + way;
+        };
         return what + at(placing.at) + ", because " + cause(operation) + " (operation " + operation.id() + ")";
     }
 
@@ -122,7 +124,7 @@ public final class Arrivals {
             case DRAIN -> who + " drained " + node + reason;
             case EVACUATE -> who + " evacuated " + node + reason;
             case RESUME -> who + " resumed " + node + " with failback" + reason;
-            case MIGRATE, START, STOP ->
+            case MIGRATE, START, STOP, REPLICA_FAILOVER, REPLICA_TEST ->
                 operation.isAutomatic()
                         ? operation.reason()
                         : who + (operation.isBalance() ? " balanced the cluster" : " asked for it") + reason;
@@ -137,7 +139,7 @@ public final class Arrivals {
         if (newest == null) {
             Map<VmId, Placing> found = new HashMap<>();
             for (Operation operation : view.operations().values()) {
-                for (OperationStep step : operation.steps()) {
+                for (OperationStep step : operation.stepsOnVms()) {
                     boolean places = operation.kind() == OperationKind.START
                             || (step.target().isPresent() && !step.target().equals(step.source()));
                     if (places && step.state() == StepState.DONE) {

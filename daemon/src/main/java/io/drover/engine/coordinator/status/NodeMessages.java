@@ -99,7 +99,7 @@ public final class NodeMessages {
                 .findFirst()
                 .map(text -> " (" + text + ")")
                 .orElse("");
-        return operation.kind().name().toLowerCase(Locale.ROOT) + " " + operation.id() + ": " + done + " of "
+        return operation.kind().text() + " " + operation.id() + ": " + done + " of "
                 + operation.steps().size() + " VMs" + waits;
     }
 }

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
@@ -77,6 +78,9 @@ final class NodeProblems {
                 .because(cause);
         if (cause == Cause.HOST_MAY_BE_RUNNING) {
             return Optional.of(fault.withRemedy(FaultRemedy.RESTART_AGENT));
+        }
+        if (state == NodeState.DOWN && Replicas.canRecoverAny(view, node.id())) {
+            return Optional.of(fault.withRemedy(FaultRemedy.FAIL_OVER_REPLICAS));
         }
         if (!node.record().openFaults().isEmpty() && state != NodeState.QUARANTINED) {
             return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS));

@@ -62,12 +62,19 @@ record ReplicationChecks(VmSpec vm, boolean isRunning) {
         return side.copy().role() == ReplicationRole.PROMOTED ? Optional.of(notReversed(side)) : Optional.empty();
     }
 
+    /** Gives Microsoft's steps. Drover takes none of them, because they overwrite the old copy. */
     private Finding notReversed(Side side) {
+        String old = side.copy().peer().isEmpty() ? "OLD-HOST" : side.copy().peer();
+        String lookUp = "$vm = Get-VM -Id " + vm.hypervisorId();
         return new Finding(
                 ReplicationFindingKind.NOT_REVERSED,
-                "it was failed over to its replica on " + side.node().id() + ", and replication was not reversed",
-                "to keep that copy, run Set-VMReplication -AsReplica for the old primary, then "
-                        + command(side, "Set-VMReplication -Reverse"));
+                "it has no replica, because it was failed over to "
+                        + side.node().id() + " and replication was not reversed",
+                "to overwrite the old copy, run on " + old + ": " + lookUp
+                        + "; Set-VMReplication $vm -AsReplica; then on "
+                        + side.node().id() + ": " + lookUp
+                        + "; Complete-VMFailover $vm; Set-VMReplication $vm -Reverse -ReplicaServerName " + old
+                        + "; Start-VMInitialReplication $vm");
     }
 
     private Optional<Finding> state(Side side) {

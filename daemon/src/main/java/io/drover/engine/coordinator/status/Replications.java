@@ -1,12 +1,17 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaPreview;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.status.ReplicationAssessment.Finding;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Replication;
@@ -19,11 +24,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Assesses Hyper-V Replica for the VMs of a view, from the reports of the hosts on both sides. Pure. */
 public final class Replications {
@@ -45,8 +50,7 @@ public final class Replications {
 
     /** Returns empty unless the VM's host reports replication, or another host a replica. */
     public Optional<ReplicationAssessment> of(VmRecord vm) {
-        List<Side> sides =
-                byGuid.isEmpty() ? null : byGuid.get(vm.spec().hypervisorId().toUpperCase(Locale.ROOT));
+        List<Side> sides = byGuid.isEmpty() ? null : byGuid.get(Replication.keyOf(vm.spec()));
         if (sides == null) {
             return Optional.empty();
         }
@@ -77,6 +81,20 @@ public final class Replications {
                         .withAge(side.copy().age()))
                 .or(() -> own.map(side -> side.copy().outdated()))
                 .map(facts -> new ReplicationAssessment(facts, checks.withoutOwner(replica)));
+    }
+
+    /** Previews the loss of each host for its replicated VMs that are not highly available. */
+    public Map<VmId, ReplicaRecovery> recoveries() {
+        if (byGuid.isEmpty() || view.settings().featureLevel() < FeatureLevel.REPLICA_FAILOVER) {
+            return Map.of();
+        }
+        Round round = new Round(view);
+        Map<Optional<NodeId>, List<VmRecord>> byHost = view.vms().values().stream()
+                .filter(vm -> !vm.spec().isProtected() && byGuid.containsKey(Replication.keyOf(vm.spec())))
+                .collect(Collectors.groupingBy(vm -> vm.phase().node()));
+        return byHost.values().stream()
+                .flatMap(vms -> ReplicaPreview.ofHostLoss(round, vms).stream())
+                .collect(Collectors.toMap(recovery -> recovery.vm().id(), recovery -> recovery));
     }
 
     private boolean isHeard(NodeView node) {

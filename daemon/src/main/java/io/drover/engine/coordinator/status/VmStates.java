@@ -399,7 +399,8 @@ public final class VmStates {
         if (waitingSteps == null) {
             Map<VmId, String> found = new HashMap<>();
             for (Operation operation : view.operations().values()) {
-                for (OperationStep step : operation.state().isFinal() ? List.<OperationStep>of() : operation.steps()) {
+                for (OperationStep step :
+                        operation.state().isFinal() ? List.<OperationStep>of() : operation.stepsOnVms()) {
                     if (step.state() == StepState.WAITING) {
                         found.putIfAbsent(step.vm(), step.message());
                     }

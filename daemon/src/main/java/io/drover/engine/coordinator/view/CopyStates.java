@@ -79,6 +79,9 @@ public final class CopyStates {
 
     /** A host reports the VM itself as a copy until it has read that the VM was moved or given to it. */
     private static boolean isTheVm(VmRecord vm, NodeId host, CopyReport report) {
+        if (vm.replica().isFailoverPending() && vm.phase().node().equals(Optional.of(host))) {
+            return true;
+        }
         return vm.phase().nodes().contains(host)
                 && vm.copyOn(host).isEmpty()
                 && report.canTakeOver()

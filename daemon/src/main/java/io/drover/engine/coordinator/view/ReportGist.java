@@ -59,7 +59,7 @@ final class ReportGist {
     }
 
     private static AbilityReport of(AbilityReport said) {
-        // No decision depends on the facts for estimates, or on replication.
+        // No decision depends on the facts for estimates, and those on replication can wait for the next round.
         HostAbilities host = said.host()
                 .with()
                 .failover(FailoverFacts.UNKNOWN)

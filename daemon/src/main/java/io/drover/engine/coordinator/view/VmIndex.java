@@ -150,6 +150,7 @@ public final class VmIndex extends AbstractMap<VmId, VmRecord> {
                 && vm.stopRequest().isEmpty()
                 && vm.outsideAct().isEmpty()
                 && vm.otherCopies().isEmpty()
+                && !vm.replica().isFailoverPending()
                 && !vm.spec().isCareProvisional();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;

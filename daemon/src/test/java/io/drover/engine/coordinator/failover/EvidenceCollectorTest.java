@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.FencingEvidence;
 import io.drover.engine.coordinator.view.Findings;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.lease.Drift;
 import io.drover.model.NodeId;
 import io.drover.model.event.Grounds;

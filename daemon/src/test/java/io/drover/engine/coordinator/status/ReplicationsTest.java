@@ -16,6 +16,7 @@ import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.time.Duration;
@@ -39,7 +40,12 @@ class ReplicationsTest {
             List.of(),
             List.of(100L),
             List.of(),
-            true);
+            true,
+            StartAction.START,
+            false,
+            false,
+            Optional.empty(),
+            Optional.empty());
     private static final Replication STANDBY =
             PRIMARY.withRole(ReplicationRole.STANDBY).withPeer("hv1.example");
     private static final Optional<Duration> OLD = Optional.of(Duration.ofHours(2));

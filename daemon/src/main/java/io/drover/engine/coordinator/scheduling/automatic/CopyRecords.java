@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.scheduling.targets.CopyChoices;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -9,26 +10,15 @@ import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
-import io.drover.model.report.CopyReport;
 import io.drover.model.settings.FeatureLevel;
-import io.drover.model.vm.DesiredState;
-import io.drover.model.vm.GuestState;
-import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
-import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicationRole;
-import io.drover.model.vm.SavedState;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.vm.VmSpec;
-import io.drover.model.vm.VmTraits;
-import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Keeps the replicas and restored copies in the VMs' records current, so that a conflict outlasts any host or agent. */
@@ -57,7 +47,7 @@ public final class CopyRecords {
         Optional<NodeId> primary = newPrimary(view, next);
         if (primary.isPresent()) {
             round.put(
-                    replacedByCopy(view, next, primary.get()),
+                    CopyChoices.replacedByCopy(view, next, primary.get()),
                     Set.of(primary.get()),
                     Reason.of(
                             Severity.INFO,
@@ -127,53 +117,5 @@ public final class CopyRecords {
             }
         }
         return events;
-    }
-
-    /** Returns the record with all conflicting copies rejected. */
-    public static VmRecord withoutConflicts(VmRecord vm, Instant now) {
-        return vm.withOtherCopies(vm.otherCopies().stream()
-                .map(copy -> copy.isInConflict() ? copy.in(OtherCopy.State.REJECTED, now) : copy)
-                .toList());
-    }
-
-    /**
-     * Returns the record in which a host's copy is the VM, and the original is a rejected copy. The host must have a current
-     * {@linkplain CopyStates#report report} of it.
-     */
-    public static VmRecord replacedByCopy(ClusterView view, VmRecord vm, NodeId node) {
-        NodeView host = view.node(node).orElseThrow();
-        CopyReport report = CopyStates.report(view, vm, node).orElseThrow();
-        SortedMap<NodeId, OtherCopy> others = new TreeMap<>();
-        withoutConflicts(vm, view.now()).otherCopies().forEach(copy -> others.put(copy.node(), copy));
-        vm.phase()
-                .node()
-                .ifPresent(old -> others.putIfAbsent(old, new OtherCopy(old, OtherCopy.State.REJECTED, view.now())));
-        others.remove(node);
-        VmRecord assigned = vm.withOtherCopies(List.copyOf(others.values()))
-                .withSpec(specOfCopy(vm.spec(), host, report))
-                .withDesired(report.state().isInMemory() ? DesiredState.RUNNING : vm.desired())
-                .withSavedState(SavedState.UNKNOWN)
-                .withDrainedFrom(Optional.empty())
-                .forgiven()
-                .assignedTo(node);
-        // A host deletes the saved state of a VM that is merely assigned to it.
-        return report.state() == GuestState.OFF
-                ? assigned
-                : assigned.claimedBy(node, host.record().incarnation());
-    }
-
-    /** The copy counts as tied to its host until that host has described its disks. */
-    private static VmSpec specOfCopy(VmSpec original, NodeView host, CopyReport report) {
-        VmSpec spec = original.withDefinition(report.definition())
-                .withDisks(List.of())
-                .withUnleased(true)
-                .withLeaseSuspended(false)
-                .withTraits(VmTraits.UNKNOWN
-                        .withHost(host.abilities().computer())
-                        .withMobilityLimits(List.of(MobilityLimit.LOCAL_FILES)));
-        // No lease covers a replica, so it must not fail over.
-        return report.role().isReplica()
-                ? spec.withCare(spec.care().atMost(ProtectionLevel.MOVED)).withCareProvisional(false)
-                : spec;
     }
 }

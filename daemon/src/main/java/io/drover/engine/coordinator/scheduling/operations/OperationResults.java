@@ -69,7 +69,7 @@ final class OperationResults {
         int others = staying.values().stream().mapToInt(List::size).sum();
         return operation.vm().isPresent()
                 ? left.get(0).message()
-                : done + " of " + (total(operation) + others) + " moved; left: " + reasons(left, staying)
+                : done + " of " + (total(operation) + others) + verb(operation) + "; left: " + reasons(left, staying)
                         + notMoved(operation);
     }
 
@@ -87,7 +87,7 @@ final class OperationResults {
         String staying = kept.isEmpty() ? "" : "; staying: " + Summaries.names(kept);
         return operation.steps().isEmpty()
                 ? "nothing had to move"
-                : done + " of " + total(operation) + " moved" + staying + notMoved(operation);
+                : done + " of " + total(operation) + verb(operation) + staying + notMoved(operation);
     }
 
     /** Returns whether a VM no longer needs the node being emptied because it was shut down or lost. */
@@ -119,5 +119,13 @@ final class OperationResults {
 
     private static int total(Operation operation) {
         return operation.steps().size();
+    }
+
+    private static String verb(Operation operation) {
+        return switch (operation.kind()) {
+            case REPLICA_FAILOVER -> " recovered";
+            case REPLICA_TEST -> " passed";
+            default -> " moved";
+        };
     }
 }

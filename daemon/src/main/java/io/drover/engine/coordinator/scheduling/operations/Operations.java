@@ -120,6 +120,8 @@ public final class Operations {
                 operation.purpose() == Purpose.PREEMPTION && isToRun(round, step)
                         ? PowerSteps.settlePreemption(round, operation, step)
                         : PowerSteps.settleStop(round, step);
+            case REPLICA_FAILOVER -> ReplicaFailoverSteps.settle(round, operation, step);
+            case REPLICA_TEST -> ReplicaTestSteps.settle(round, operation, step);
         };
     }
 
@@ -133,6 +135,8 @@ public final class Operations {
         return switch (operation.kind()) {
             case DRAIN, EVACUATE, RESUME, MIGRATE -> MoveSteps.start(round, operation);
             case START, STOP -> operation;
+            case REPLICA_FAILOVER -> operation.mapSteps(step -> ReplicaFailoverSteps.begin(round, operation, step));
+            case REPLICA_TEST -> ReplicaTestSteps.begin(round, operation);
         };
     }
 
@@ -141,7 +145,8 @@ public final class Operations {
         boolean waitsForDeadline =
                 operation.deadline().isPresent() && operation.policy().immovable() == Immovable.FAIL;
         if ((waitsForDeadline && operation.purpose() != Purpose.ROLLING_UPDATE)
-                || operation.kind() == OperationKind.START) {
+                || operation.kind() == OperationKind.START
+                || operation.kind() == OperationKind.REPLICA_FAILOVER) {
             return false;
         }
         boolean idle = operation.steps().stream().noneMatch(step -> step.state() == StepState.RUNNING);
@@ -165,7 +170,7 @@ public final class Operations {
 
     /** Returns whether a step is waiting for something that ends by itself: other moves, a backup, or the VM's stop. */
     private static boolean goesOn(Round round, Operation operation, OperationStep step) {
-        if (operation.kind() == OperationKind.STOP) {
+        if (operation.kind() == OperationKind.STOP || operation.kind() == OperationKind.REPLICA_TEST) {
             return false;
         }
         boolean stops = round.running().stream()
@@ -275,9 +280,7 @@ public final class Operations {
                                 severity,
                                 endOf(ended.kind()),
                                 subject(ended),
-                                (ended.isRestart()
-                                                ? "restart"
-                                                : ended.kind().name().toLowerCase(java.util.Locale.ROOT)) + " "
+                                (ended.isRestart() ? "restart" : ended.kind().text()) + " "
                                         + ended.state().name().toLowerCase(java.util.Locale.ROOT) + ": "
                                         + ended.message())
                         .in(ended.id())
@@ -331,6 +334,7 @@ public final class Operations {
             case EVACUATE -> EventKind.EVACUATION_ENDED;
             case MIGRATE -> EventKind.MIGRATION;
             case START, STOP -> EventKind.VM;
+            case REPLICA_FAILOVER, REPLICA_TEST -> EventKind.OPERATION;
         };
     }
 

@@ -12,14 +12,21 @@ import java.util.List;
  * @param moves in the order they are tried
  * @param blocked the obstacle of each VM that cannot move; each names its VM
  * @param notes what else the operator should know, one sentence each
+ * @param replicas the VMs of a failover to replicas, or of a test of those
  */
-public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes) {
+public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes, List<ReplicaRecovery> replicas) {
     public static final Plan EMPTY = new Plan(List.of(), List.of());
 
     public Plan {
         moves = List.copyOf(moves);
         blocked = List.copyOf(blocked);
         notes = List.copyOf(notes);
+        replicas = List.copyOf(replicas);
+    }
+
+    /** Creates a plan of moves. */
+    public Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes) {
+        this(moves, blocked, notes, List.of());
     }
 
     /** Creates a plan without notes. */
@@ -28,7 +35,11 @@ public record Plan(List<Move> moves, List<Obstacle> blocked, List<String> notes)
     }
 
     public Plan withNotes(List<String> notes) {
-        return new Plan(moves, blocked, notes);
+        return new Plan(moves, blocked, notes, replicas);
+    }
+
+    public Plan withReplicas(List<ReplicaRecovery> replicas) {
+        return new Plan(moves, blocked, notes, replicas);
     }
 
     /**

@@ -23,9 +23,12 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -74,7 +77,7 @@ public final class StartOrder {
     }
 
     /** Returns a VM that this one would wait for indefinitely. One that is only starting does not count. */
-    static Optional<VmId> stuckDependency(Round round, VmRecord vm) {
+    public static Optional<VmId> stuckDependency(Round round, VmRecord vm) {
         Set<VmId> seen = new HashSet<>(Set.of(vm.id()));
         Deque<VmId> open = new ArrayDeque<>(vm.spec().startAfter());
         while (!open.isEmpty()) {
@@ -173,11 +176,31 @@ public final class StartOrder {
     /** A VM that is not failed over stays with its dead host, perhaps for good. */
     private static boolean waitsForItsHost(Round round, VmRecord vm) {
         return vm.spec().isUnleased()
+                && !StartPolicy.isInReplicaFailover(round, vm.id())
                 && vm.phase()
                         .node()
                         .flatMap(round::node)
                         .filter(NodeStates::isGone)
                         .isPresent();
+    }
+
+    /** Sorts VMs by importance, except that each comes after those of them that it starts after. */
+    static List<VmRecord> sorted(List<VmRecord> vms) {
+        Map<VmId, VmRecord> left = new LinkedHashMap<>();
+        vms.stream()
+                .sorted(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST))
+                .forEach(vm -> left.put(vm.id(), vm));
+        List<VmRecord> sorted = new ArrayList<>();
+        List.copyOf(left.keySet()).forEach(name -> moveWithDependencies(name, left, sorted));
+        return sorted;
+    }
+
+    private static void moveWithDependencies(VmId name, Map<VmId, VmRecord> from, List<VmRecord> to) {
+        VmRecord vm = from.remove(name);
+        if (vm != null) {
+            vm.spec().startAfter().forEach(other -> moveWithDependencies(other, from, to));
+            to.add(vm);
+        }
     }
 
     /** Returns the VMs that this one starts after, directly or through others. */

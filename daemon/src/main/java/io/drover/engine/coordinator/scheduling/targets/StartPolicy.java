@@ -65,12 +65,21 @@ public final class StartPolicy {
     /** Returns the only node on which a VM may start. One that is not protected goes elsewhere only on request. */
     static Optional<NodeId> onlyHost(Round round, VmRecord vm) {
         boolean isSentAway = round.operationOn(vm.id())
-                .filter(operation -> !operation.isAutomatic() && !operation.isRestart())
+                .filter(operation -> !operation.isAutomatic()
+                        && !operation.isRestart()
+                        && !operation.kind().isOfReplicas())
                 .flatMap(operation -> operation.step(vm.id()))
                 .filter(step -> step.kind() != MoveKind.LIVE)
                 .isPresent();
         return vm.spec().isProtected() || isSentAway
                 ? Optional.empty()
                 : vm.phase().node();
+    }
+
+    /** Returns whether an operation is failing the VM over to its replica. */
+    public static boolean isInReplicaFailover(Round round, VmId vm) {
+        return round.operationOn(vm)
+                .filter(operation -> operation.kind() == OperationKind.REPLICA_FAILOVER)
+                .isPresent();
     }
 }

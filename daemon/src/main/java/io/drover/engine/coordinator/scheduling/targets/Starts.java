@@ -8,6 +8,7 @@ import io.drover.engine.coordinator.view.GiveUps;
 import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StaleRegistrations;
 import io.drover.engine.coordinator.view.Whereabouts;
@@ -124,6 +125,9 @@ public final class Starts {
 
     /** Returns where an ownerless VM that should run goes now, or what it is waiting for. */
     public static Answer answer(Round round, VmRecord vm) {
+        if (vm.replica().isFailoverPending()) {
+            return new Answer.Waits(Cause.REPLICA_FAILOVER, Replicas.pendingFailover(round.view(), vm));
+        }
         Optional<NodeId> last = vm.phase().node();
         Whereabouts found = Whereabouts.of(round.view(), vm.spec(), last);
         if (found instanceof Whereabouts.Runs runs) {
@@ -357,6 +361,9 @@ public final class Starts {
     private static String adviceWithoutHost(Round round, VmRecord vm, NodeId host) {
         if (!round.node(host).map(NodeRecord::isConfirmedOff).orElse(true)) {
             return "";
+        }
+        if (round.node(host).isPresent() && ReplicaRules.ofVm(round.view(), vm).isEmpty()) {
+            return "; to start its replica: drover replica failover " + vm.id().argument();
         }
         boolean isBound = vm.spec().traits().pin().isPresent()
                 || HostSuitability.noOtherHost(round.view(), vm.spec(), host).isPresent();

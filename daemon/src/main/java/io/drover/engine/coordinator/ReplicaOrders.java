@@ -1,0 +1,64 @@
+package io.drover.engine.coordinator;
+
+import io.drover.engine.coordinator.view.VmIndex;
+import io.drover.model.NodeId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.StepState;
+import io.drover.model.report.NodeReport;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Derives the {@link NodeOrders} about Hyper-V Replica. They follow from stored records, so the record always changes first. Pure. */
+public final class ReplicaOrders {
+    private ReplicaOrders() {}
+
+    /** Returns the orders for the node that has sent this report. */
+    public static List<ReplicaOrder> due(VmIndex vms, Collection<Operation> operations, NodeReport report) {
+        Optional<NodeId> node = Optional.of(report.node());
+        List<ReplicaOrder> orders = new ArrayList<>();
+        for (VmRecord vm : vms.unsettled()) {
+            if (vm.replica().isFailoverPending()) {
+                if (vm.phase().node().equals(node) && !vm.isBlockedByCopy()) {
+                    orders.add(ReplicaOrder.failOver(vm.spec()));
+                }
+            } else if (needsPreparation(vm, report)) {
+                orders.add(ReplicaOrder.prepare(vm.spec()));
+            }
+        }
+        for (Operation operation : operations) {
+            if (operation.kind() == OperationKind.REPLICA_TEST
+                    && !operation.state().isFinal()) {
+                operation.steps().stream()
+                        .filter(step -> step.state() == StepState.RUNNING
+                                && step.target().equals(node))
+                        .flatMap(step -> Stream.ofNullable(vms.get(step.vm())))
+                        .forEach(vm -> orders.add(ReplicaOrder.test(vm.spec(), operation.id())));
+            }
+        }
+        return orders;
+    }
+
+    /** A copy that is neither the VM nor its standby replica is left alone. */
+    private static boolean needsPreparation(VmRecord vm, NodeReport report) {
+        return vm.spec().prepareReplica()
+                && !vm.spec().isWatched()
+                && !(vm.phase() instanceof Phase.Migrating)
+                && report.abilities()
+                        .host()
+                        .replicationOf(vm.spec())
+                        .filter(copy -> copy.startAction() == StartAction.START
+                                || copy.startAction() == StartAction.START_IF_RUNNING)
+                        .filter(copy -> copy.role() == ReplicationRole.STANDBY
+                                || vm.phase().node().equals(Optional.of(report.node())))
+                        .isPresent();
+    }
+}

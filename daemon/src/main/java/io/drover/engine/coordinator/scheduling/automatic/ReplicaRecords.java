@@ -1,0 +1,58 @@
+package io.drover.engine.coordinator.scheduling.automatic;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.ReplicaRecord;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
+
+/** Keeps each VM's {@link ReplicaRecord} in line with the reports of its host. This needs no operation, so a failover outlasts its own. */
+public final class ReplicaRecords {
+    private ReplicaRecords() {}
+
+    public static void advance(Round round) {
+        ClusterView view = round.view();
+        if (view.settings().featureLevel() < FeatureLevel.REPLICA_FAILOVER) {
+            return;
+        }
+        for (VmRecord vm : round.vms().unsettled()) {
+            vm.phase()
+                    .node()
+                    .flatMap(view::node)
+                    .filter(host -> !NodeStates.isGone(host.record()) && NodeStates.isHeard(host, view.now()))
+                    .ifPresent(host -> update(round, vm, host));
+        }
+    }
+
+    private static void update(Round round, VmRecord vm, NodeView host) {
+        if (!vm.replica().isFailoverPending()) {
+            host.abilities()
+                    .replicationOf(vm.spec())
+                    .map(Replication::startAction)
+                    .filter(action -> action != StartAction.UNKNOWN
+                            && action != vm.replica().startAction())
+                    .ifPresent(action -> round.put(vm.withReplica(vm.replica().withStartAction(action))));
+        } else if (hasFailedOver(vm, host)) {
+            round.put(
+                    vm.withReplica(ReplicaRecord.NONE),
+                    Reason.of(Severity.INFO, EventKind.VM, vm.id(), "has failed over to its replica on " + host.id())
+                            .on(host.id()));
+        }
+    }
+
+    /** An agent reports a replica as the VM's guest only once Hyper-V has failed over to it, and it has read the record. */
+    private static boolean hasFailedOver(VmRecord vm, NodeView host) {
+        return !host.abilities().copies().contains(vm.id())
+                && host.guest(vm.id())
+                        .filter(guest ->
+                                guest.identifier().equalsIgnoreCase(vm.spec().hypervisorId()))
+                        .isPresent();
+    }
+}

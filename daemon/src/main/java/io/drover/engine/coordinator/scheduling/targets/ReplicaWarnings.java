@@ -1,0 +1,81 @@
+package io.drover.engine.coordinator.scheduling.targets;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.Replicas;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** Words what an administrator should know before a VM fails over to its replica. Pure. */
+final class ReplicaWarnings {
+    private ReplicaWarnings() {}
+
+    /** Takes the VMs that fail over with this one, and start before it. */
+    static List<String> of(ClusterView view, VmRecord vm, Replicas.Standby replica, Set<VmId> recovered) {
+        List<String> warnings = new ArrayList<>();
+        vm.phase().node().ifPresent(host -> {
+            oldCopy(view, vm, host).ifPresent(warnings::add);
+            vm.spec().startAfter().stream()
+                    .filter(name -> !recovered.contains(name))
+                    .flatMap(name -> view.vm(name).stream())
+                    .filter(other -> Replicas.isOn(other, host)
+                            && other.desired() == DesiredState.RUNNING
+                            && other.spec().degree() == ProtectionLevel.MOVED)
+                    .forEach(other -> warnings.add("it starts after " + other.id()
+                            + ", which does not fail over with it; to start without that VM: drover vm stop "
+                            + other.id().argument()));
+        });
+        if (vm.desired() == DesiredState.OFF) {
+            warnings.add("it is meant to be off, so its replica is not started");
+        }
+        if (replica.replication().switches().isEmpty() && !vm.spec().networks().isEmpty()) {
+            warnings.add("its replica has no network; connect it on "
+                    + replica.host().id() + " with Connect-VMNetworkAdapter");
+        }
+        int disks = replica.replication().diskSizes().size();
+        if (disks > 0 && disks < vm.spec().disks().size()) {
+            warnings.add("its replica has only " + disks + " of its "
+                    + vm.spec().disks().size() + " disks");
+        }
+        if (vm.spec().traits().isKnown() && vm.spec().traits().pin().isEmpty()) {
+            warnings.add(
+                    "its files are on a share, so a host without its replica may be able to start it without losing data");
+        }
+        return warnings;
+    }
+
+    private static Optional<String> oldCopy(ClusterView view, VmRecord vm, NodeId host) {
+        Optional<String> risk = switch (vm.replica().startAction()) {
+            case NOTHING -> Optional.empty();
+            case START -> Optional.of("Hyper-V will start the old copy when " + host + " boots");
+            case START_IF_RUNNING ->
+                Optional.of("Hyper-V will start the old copy when " + host + " boots, if it was running");
+            case UNKNOWN ->
+                Optional.of("Hyper-V may start the old copy when " + host
+                        + " boots, because its automatic start action is unknown");
+        };
+        return risk.map(text -> text + "; " + precaution(view, vm.spec(), host));
+    }
+
+    private static String precaution(ClusterView view, VmSpec vm, NodeId host) {
+        if (!Reports.isHeard(view, host)) {
+            return "disconnect that host from the network before you switch it on, then run there for each such VM:"
+                    + " Stop-VM -TurnOff, and Set-VM -AutomaticStartAction Nothing";
+        } else if (!vm.prepareReplica()) {
+            return "to prevent that, set prepareReplica=true for the VM";
+        }
+        return Replicas.result(view, host, ReplicaOrder.prepare(vm))
+                .filter(result -> !result.isSuccess())
+                .map(result -> "it could not be prepared: " + result.text())
+                .orElse("it is being prepared");
+    }
+}

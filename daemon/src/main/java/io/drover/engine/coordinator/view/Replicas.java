@@ -1,0 +1,87 @@
+package io.drover.engine.coordinator.view;
+
+import io.drover.model.NodeId;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.report.ReplicaResult;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.VmRecord;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the Hyper-V replicas of VMs in the hosts' reports. Pure. */
+public final class Replicas {
+    private Replicas() {}
+
+    /**
+     * A replica that receives a VM's changes, on a node that is in contact.
+     *
+     * @param copy from the host's last poll
+     * @param replication from its last survey; unknown if there is none
+     */
+    public record Standby(NodeView host, CopyReport copy, Replication replication) {
+        /** Returns the time, by the coordinator's clock, after which the guest's writes may be missing. */
+        public Optional<Instant> safeUntil() {
+            return replication.dataAge().map(host.heard().orElseThrow().at()::minus);
+        }
+    }
+
+    /** Returns a VM's standby replicas. Only extended replication gives it more than one. */
+    public static List<Standby> of(ClusterView view, VmRecord vm) {
+        List<Standby> found = new ArrayList<>();
+        for (OtherCopy other : vm.otherCopies()) {
+            CopyStates.report(view, vm, other.node())
+                    .filter(copy -> copy.role() == ReplicationRole.STANDBY
+                            && !copy.definition().isEmpty()
+                            && !isOn(vm, other.node()))
+                    .ifPresent(copy -> {
+                        NodeView host = view.node(other.node()).orElseThrow();
+                        found.add(new Standby(
+                                host,
+                                copy,
+                                host.abilities()
+                                        .replicationOf(vm.spec())
+                                        .orElseGet(() -> Replication.unknown(copy.role()))));
+                    });
+        }
+        return found;
+    }
+
+    /** Returns whether a node owns a VM, or was its last owner. */
+    public static boolean isOn(VmRecord vm, NodeId node) {
+        return vm.phase().node().equals(Optional.of(node));
+    }
+
+    /** Returns whether any VM of a node has a replica that Drover could fail over to, and no other way to fail over. */
+    public static boolean canRecoverAny(ClusterView view, NodeId node) {
+        return view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
+                && view.vms().unsettled().stream()
+                        .anyMatch(vm -> isOn(vm, node)
+                                && vm.spec().degree() == ProtectionLevel.MOVED
+                                && !of(view, vm).isEmpty());
+    }
+
+    /** Returns how a node's last attempt at an order ended. */
+    public static Optional<ReplicaResult> result(ClusterView view, NodeId node, ReplicaOrder order) {
+        return view.node(node).stream()
+                .flatMap(host -> host.abilities().replicaResults().stream())
+                .filter(result -> result.order().equals(order))
+                .findFirst();
+    }
+
+    /** Says what a VM waits for while its failover is pending. */
+    public static String pendingFailover(ClusterView view, VmRecord vm) {
+        NodeId host = vm.phase().node().orElseThrow();
+        return "waiting for " + host + " to fail over to its replica"
+                + result(view, host, ReplicaOrder.failOver(vm.spec()))
+                        .filter(result -> !result.isSuccess())
+                        .map(result -> ": " + result.text())
+                        .orElse("");
+    }
+}

@@ -1,0 +1,34 @@
+package io.drover.hypervisor;
+
+/**
+ * A host's calls for Hyper-V Replica. Each continues from the state that it finds, so it may be repeated after a lost answer
+ * or a crash. None commits, reverts or reverses a failover. VMs are named by their upper-case GUIDs. Otherwise the rules of
+ * {@link Hypervisor} apply.
+ */
+public interface HostReplicas {
+    /** Sets the automatic start action of this host's copy to nothing, and notes the former value for the uninstaller. */
+    void disableAutomaticStart(String guid);
+
+    /**
+     * Fails over to the replica's latest recovery point, and leaves it off. Does nothing if that has been done.
+     *
+     * @throws HypervisorException of the kind {@code NO_SUCH_GUEST} or {@code REFUSED} only if repeating the call cannot help
+     */
+    void failOver(String guid);
+
+    /**
+     * Creates a test copy of the replica, disconnects it from all networks and starts it, as far as that is not done yet.
+     *
+     * @return whether the test copy's guest sends a heartbeat
+     * @throws HypervisorException of the kind {@code UNREACHABLE} or {@code TIMEOUT} if the call is to be repeated
+     */
+    boolean runTestCopy(String guid);
+
+    /**
+     * Turns off and removes the test copies that {@link #runTestCopy} has made, also in earlier processes, and no others.
+     * Does not call the host if there are none.
+     *
+     * @throws HypervisorException if one remains, or may still appear
+     */
+    void removeTestCopies(Announcer acts);
+}

@@ -1,0 +1,23 @@
+package io.drover.model.vm;
+
+import io.drover.model.OperationId;
+import io.soabase.recordbuilder.core.RecordBuilder;
+import java.time.Instant;
+import java.util.Optional;
+
+/**
+ * What the cluster remembers for a failover to a VM's replica. Only the coordinator changes it.
+ *
+ * @param startAction that of the primary copy, whose host cannot be asked once it has failed
+ * @param isFailoverPending whether the replica has been chosen, and Hyper-V has yet to fail over to it. The VM is
+ *     {@linkplain Phase.Stopped stopped} on the replica's host meanwhile
+ */
+@RecordBuilder
+public record ReplicaRecord(StartAction startAction, boolean isFailoverPending, Optional<TestResult> lastTest)
+        implements ReplicaRecordBuilder.With {
+    public static final ReplicaRecord NONE = new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty());
+    public static final ReplicaRecord FAILOVER_PENDING = new ReplicaRecord(StartAction.UNKNOWN, true, Optional.empty());
+
+    /** How a test failover ended, and when by the coordinator's clock. */
+    public record TestResult(OperationId operation, Instant at, boolean hasPassed) {}
+}

@@ -1,0 +1,15 @@
+package io.drover.node.port;
+
+import io.drover.hypervisor.Announcer;
+import java.util.concurrent.CompletionStage;
+
+/** A node's interface to {@code hypervisor.HostReplicas}. Stages fail as those of {@link Guests} do. */
+public interface ReplicaCalls {
+    CompletionStage<Void> disableAutomaticStart(String guid);
+
+    CompletionStage<Void> failOver(String guid);
+
+    CompletionStage<Boolean> runTestCopy(String guid);
+
+    CompletionStage<Void> removeTestCopies(Announcer acts);
+}

@@ -1,0 +1,37 @@
+package io.drover.runtime.host;
+
+import io.drover.hypervisor.Announcer;
+import io.drover.hypervisor.HostReplicas;
+import io.drover.node.port.ReplicaCalls;
+import io.drover.runtime.process.Workers;
+import java.util.concurrent.CompletionStage;
+
+/** Runs a host's blocking calls for Hyper-V Replica on workers. */
+record WorkerReplicaCalls(HostReplicas host, Workers workers) implements ReplicaCalls {
+    @Override
+    public CompletionStage<Void> disableAutomaticStart(String guid) {
+        return run(() -> host.disableAutomaticStart(guid));
+    }
+
+    @Override
+    public CompletionStage<Void> failOver(String guid) {
+        return run(() -> host.failOver(guid));
+    }
+
+    @Override
+    public CompletionStage<Boolean> runTestCopy(String guid) {
+        return workers.call(() -> host.runTestCopy(guid));
+    }
+
+    @Override
+    public CompletionStage<Void> removeTestCopies(Announcer acts) {
+        return run(() -> host.removeTestCopies(acts));
+    }
+
+    private CompletionStage<Void> run(Runnable call) {
+        return workers.call(() -> {
+            call.run();
+            return null;
+        });
+    }
+}
