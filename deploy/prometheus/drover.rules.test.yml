@@ -183,7 +183,7 @@ tests:
           - exp_labels: {job: drover, subject: hv3, severity: critical}
             exp_annotations:
               summary: Node hv3 is isolated or down
-              description: Run "drover node show hv3".
+              description: Run "drover node show hv3". If the host is lost and its VMs have Hyper-V replicas, run "drover replica failover --node hv3".
 
   - name: a slow drain is not stuck, but one that stands still is
     interval: 1m

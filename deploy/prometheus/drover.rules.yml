@@ -40,7 +40,7 @@ groups:
         labels: {severity: critical}
         annotations:
           summary: 'Node {{ $labels.subject }} is isolated or down'
-          description: 'Run "drover node show {{ $labels.subject }}".'
+          description: 'Run "drover node show {{ $labels.subject }}". If the host is lost and its VMs have Hyper-V replicas, run "drover replica failover --node {{ $labels.subject }}".'
 
       - alert: DroverVmDown
         expr: max by (job, subject) (drover_problem{kind="vm_down"})

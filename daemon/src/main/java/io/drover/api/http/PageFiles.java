@@ -38,6 +38,8 @@ final class PageFiles {
             "fields",
             "choosing",
             "failover",
+            "replicas",
+            "replica-preview",
             "capacity",
             "maintenance",
             "window",

@@ -11,7 +11,8 @@ const ROLES = ["viewer", "operator", "administrator", "agent"];
 /** Only hides what would be refused: the agent checks the role itself. */
 export const may = (role) => ROLES.indexOf(live.snapshot.role) >= ROLES.indexOf(role);
 
-const button = (role, action) =>
+/** Opens the dialog for an action, as `ask` describes it. */
+export const button = (role, action) =>
   may(role)
     ? html`<button aria-label=${action.name ?? `${action.verb} ${action.object}`} title=${action.about ?? nothing} @click=${() => ask(action)}>${action.text ?? action.verb}</button>`
     : nothing;

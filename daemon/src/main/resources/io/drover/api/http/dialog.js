@@ -45,10 +45,10 @@ function inShort({ answer, problem, isDone }) {
   return [...moves, ...doubts, ...(answer.effects ?? []), ...(answer.notes ?? [])].join("; ") || "No problems found.";
 }
 
-function preview(changes) {
+function preview(changes, present) {
   const known = changes.filter((change) => change.answer || change.problem);
   const waiting = known.length < changes.length ? html`<p class="muted">Checking…</p>` : nothing;
-  if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem) : foreseen(known[0].answer)) : waiting;
+  if (changes.length === 1) return known.length ? (known[0].problem ? refusal(known[0].problem) : present(known[0].answer)) : waiting;
   return [
     table(
       "Each VM",
@@ -65,8 +65,11 @@ function preview(changes) {
  * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
  * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
  * put into the form, and need another dry run.
+ * `present` draws the answer to a dry run. If one request covers several VMs, `outcomes` returns whether each is possible.
  */
-export function ask({ verb, object, method, requests, fields, about, prepare, isManual, proposal, hint = "Fill in the form." }) {
+export function ask(action) {
+  const { verb, object, method, requests, fields, about, prepare, isManual, proposal } = action;
+  const { hint = "Fill in the form.", present = foreseen, outcomes = () => [true] } = action;
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};
@@ -120,11 +123,11 @@ export function ask({ verb, object, method, requests, fields, about, prepare, is
     typing = setTimeout(() => inTurn(changes, dryRun), afterMillis);
   }
 
-  const ready = () => changes.filter((change) => change.answer && !change.isDone && !change.isIncomplete);
+  const isReady = (change) => change.answer && !change.isDone && !change.isIncomplete;
 
   async function submit(event) {
     event.preventDefault();
-    const submitted = ready();
+    const submitted = changes.filter(isReady);
     await inTurn(submitted, async (change) => {
       const { problem } = await call(method, { ...change.request, context: { reason: values().reason } }, change.key);
       Object.assign(change, { problem, isDone: !problem });
@@ -133,7 +136,8 @@ export function ask({ verb, object, method, requests, fields, about, prepare, is
   }
 
   function draw() {
-    const count = ready().length;
+    const all = changes.flatMap((change) => (isReady(change) ? outcomes(change.answer) : false));
+    const count = all.filter(Boolean).length;
     render(
       html`
       <form @input=${edited} @submit=${submit}>
@@ -142,12 +146,12 @@ export function ask({ verb, object, method, requests, fields, about, prepare, is
         <div class="fields ${fields.length > 5 ? "many" : ""}">${[...fields, REASON].map((each) => field(each, offered))}</div>
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
           <h3 id="preview">Preview</h3>
-          ${changes.length ? preview(changes) : html`<p class="muted">${hint}</p>`}
+          ${changes.length ? preview(changes, present) : html`<p class="muted">${hint}</p>`}
         </section>
         <div class="buttons">
           <button type="button" @click=${() => dialog.close()}>Close</button>
           ${isManual ? html`<button type="button" ?disabled=${isBusy} @click=${() => check(0)}>Check</button>` : nothing}
-          <button class="primary" ?disabled=${isBusy || count === 0}>${verb}${!isBusy && count && count < changes.length ? ` ${count} of ${changes.length}` : ""}</button>
+          <button class="primary" ?disabled=${isBusy || count === 0}>${verb}${!isBusy && count && count < all.length ? ` ${count} of ${all.length}` : ""}</button>
         </div>
       </form>`,
       holder,

@@ -6,7 +6,7 @@ import { may } from "./actions.js";
 import { planConfirmation, planEviction, planReplacement, send } from "./eviction-plan.js";
 
 /** @import {Host, Plan, Problem, Step} from "./eviction-plan.js" */
-/** @typedef {{verb: string, title: string, hasSuccessor?: boolean, planner: (host: Host, successor: string) => Promise<Plan>}} Task */
+/** @typedef {{verb: string, title: string, hasSuccessor?: boolean, planner: (host: Host, successor: string) => Promise<Plan>, next?: () => void}} Task */
 
 const TYPING_MILLIS = 250;
 const RETRY_MILLIS = 1000;
@@ -36,7 +36,7 @@ const joinInstructions = (token, { witness }) => html`
   </div>`;
 
 /** @type {(host: Host, task: Task) => void} */
-function openDialog(host, { verb, title, hasSuccessor, planner }) {
+function openDialog(host, { verb, title, hasSuccessor, planner, next }) {
   const form = document.createElement("form");
   const fields = [
     ...(hasSuccessor ? [{ name: "successor", label: "Name of the new host", value: host.name }] : []),
@@ -96,6 +96,10 @@ function openDialog(host, { verb, title, hasSuccessor, planner }) {
     }
     isBusy = false;
     draw();
+    if (next && !failure && isOpen()) {
+      dialog.close();
+      next();
+    }
   }
 
   /** @param {Plan} plan */
@@ -114,7 +118,7 @@ function openDialog(host, { verb, title, hasSuccessor, planner }) {
         ${isDone ? nothing : html`<div class="fields" ?inert=${hasBegun}>${fields.map((each) => field(each, {}))}</div>`}
         ${token ? joinInstructions(token, host) : nothing}
         <section class="preview" aria-live="polite" aria-labelledby="preview" tabindex="0">
-          ${hasBegun ? nothing : remainingVms(host)}
+          ${hasBegun || next ? nothing : remainingVms(host)}
           <h3 id="preview">${isDone ? "Done" : hasBegun ? "Progress" : "Preview"}</h3>
           ${plan ? (plan.problem ? refusal(plan.problem) : progress(plan)) : html`<p class="muted">Checking…</p>`}
           ${isDone ? remainingVms(host) : nothing}
@@ -142,16 +146,28 @@ function openDialog(host, { verb, title, hasSuccessor, planner }) {
 }
 
 /** @param {Host} host */
+export const isLost = ({ state }) => ["Down", "Isolated"].includes(state);
+
+/** @type {(name: string) => Task} */
+const confirmation = (name) => ({ verb: "Confirm power-off", title: `Confirm power-off of ${name}`, planner: planConfirmation });
+
+/**
+ * Replaces the open dialog with the confirmation, and calls `next` once that is recorded.
+ * @type {(name: string, next: () => void) => void}
+ */
+export function confirmPowerOff(name, next) {
+  dialog.close();
+  openDialog({ name, state: "Down", witness: false, vms: [], remainingVms: [] }, { ...confirmation(name), next });
+}
+
+/** @param {Host} host */
 export function evictionButtons(host) {
   if (!may("administrator")) return nothing;
   /** @param {Task} task */
   const button = (task) => html`<button aria-label=${task.title} @click=${() => openDialog(host, task)}>${task.verb}</button>`;
-  const isLost = ["Down", "Isolated"].includes(host.state);
   return [
-    isLost && host.vms.length
-      ? button({ verb: "Confirm power-off", title: `Confirm power-off of ${host.name}`, planner: planConfirmation })
-      : nothing,
-    isLost ? button({ verb: "Replace", title: `Replace ${host.name}`, planner: planReplacement, hasSuccessor: true }) : nothing,
+    isLost(host) && host.vms.length ? button(confirmation(host.name)) : nothing,
+    isLost(host) ? button({ verb: "Replace", title: `Replace ${host.name}`, planner: planReplacement, hasSuccessor: true }) : nothing,
     button({ verb: "Evict", title: `Evict ${host.name}`, planner: planEviction }),
   ];
 }

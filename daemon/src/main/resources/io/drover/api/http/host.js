@@ -23,6 +23,7 @@ import { hostButtons, roles, states } from "./hosts.js";
 import { reasons } from "./overview.js";
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
+import { recovery } from "./replicas.js";
 import * as actions from "./actions.js";
 
 const EVENTS_LISTED = 15;
@@ -79,6 +80,7 @@ export function host(snapshot, place) {
     </div>
     <div class="columns">
       <div class="side">
+        ${recovery({ node: node.name }, snapshot.status.vms, node)}
         ${staying(node, tell)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
         ${snapshot.matching ? section("guests", "VMs", nothing, [vmTable(snapshot, place, tell, "node"), pager(snapshot, place)]) : nothing}
         ${checks(node)} ${storage(node)}

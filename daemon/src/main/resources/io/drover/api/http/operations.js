@@ -8,7 +8,12 @@ import * as actions from "./actions.js";
 /** A restart is a start whose step has a source. */
 const verb = ({ kind, steps }) => (kind === "Start" && steps?.[0]?.source ? "Restart" : sentence(words(kind)));
 
-const title = (operation) => (operation.node || operation.vm ? `${verb(operation)} ${operation.node || operation.vm}` : "Balance");
+const isOfReplicas = ({ kind }) => kind === "ReplicaFailover" || kind === "ReplicaTest";
+
+function title(operation) {
+  if (isOfReplicas(operation)) return verb(operation);
+  return operation.node || operation.vm ? `${verb(operation)} ${operation.node || operation.vm}` : "Balance";
+}
 
 /** "Running" is good news of a VM, but of an operation it only means that it is not over. */
 const state = (word) => badge(word, word === "Running" ? "busy" : mood(word));
@@ -28,12 +33,11 @@ function summary(snapshot, operation) {
 const steps = (operation) =>
   table(
     `Steps of ${operation.id}`,
-    ["VM", "State", "Migration", "Blackout", "Duration", "Note"],
+    ["VM", "State", ...(isOfReplicas(operation) ? ["Replica on"] : ["Migration", "Blackout"]), "Duration", "Note"],
     operation.steps.map((step) => [
       vmLink(step.vm),
       state(step.state),
-      [step.source, step.target].filter(Boolean).join(" → "),
-      duration(step.blackout),
+      ...(isOfReplicas(operation) ? [step.target] : [[step.source, step.target].filter(Boolean).join(" → "), duration(step.blackout)]),
       duration(step.duration),
       plain(step.message + (advice(step.remedy) && `. To do: ${step.remedy}`)),
     ]),

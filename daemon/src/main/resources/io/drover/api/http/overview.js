@@ -4,6 +4,7 @@ import { address, badge, counted, plain, sentence, some, total, withCommand } fr
 import { openFailover, story } from "./failover.js";
 import { live } from "./live.js";
 import { progress } from "./maintenance.js";
+import { failOverButton } from "./replicas.js";
 import * as actions from "./actions.js";
 
 const link = (text, place) => html`<a class="button" href=${address(place)}>${text}</a>`;
@@ -15,6 +16,7 @@ const BY_REMEDY = {
   arm: actions.arm,
   restore: actions.arm,
   choose_copy: (vm, { nodes }) => nodes.map((node) => actions.keepCopy(vm, node)),
+  fail_over_replicas: (node) => [openHost(node), failOverButton({ node })],
   clear_quarantine: actions.clearQuarantine,
   resume_maintenance: () => [actions.resumeMaintenance(), actions.cancelMaintenance()],
   clear_faults: (node, { vmCount }) => (vmCount ? actions.drain(node) : actions.clearFaults(node)),
@@ -45,6 +47,7 @@ const BY_KIND = {
 const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
+  fail_over_replicas: "Start the host. If it is lost, fail its VMs over to their replicas.",
   check_host: "Check the host's power, network and agent.",
   check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",
 };

@@ -21,7 +21,8 @@ import { save } from "./save.js";
 import { graphs } from "./graph.js";
 import { ofVm } from "./availability.js";
 import { eventTable } from "./timeline.js";
-import { lastCopy, replicationHealth, vmSettings } from "./vms.js";
+import { lastCopy, manualFailover, replicationHealth, vmSettings } from "./vms.js";
+import { recovery } from "./replicas.js";
 import * as actions from "./actions.js";
 
 const HOSTS_LISTED = 50;
@@ -38,14 +39,14 @@ function failoverTime({ total, known, unknownWaits }) {
   return total ? `about ${estimated}` : `unknown: ${estimated} plus the wait for ${unknownWaits.join(" and ").replaceAll("_", " ")}`;
 }
 
-function about(vm, failover) {
+function about(vm, { failover, replicaRecovery } = {}) {
   const move = vm.lastMigration;
   return facts({
     Host: (vm.node || vm.registeredNode) && hostLink(vm.node || vm.registeredNode),
     Since: vm.since && time(vm.since),
     Detail: vm.detail && plain(vm.detail),
     "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], vm.obstacle].filter(Boolean).join(": "),
-    "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : badge("no", "warn")),
+    "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : manualFailover(replicaRecovery)),
     "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
@@ -124,7 +125,8 @@ export const vm = (snapshot, { name = "" }) =>
       <div class="title"><h2>${vm.name}</h2> ${badge(stateOf(vm))} <div class="buttons">${buttons(explained)}</div></div>
       <div class="columns">
         <div class="side">
-          ${replication(vm.replication)} ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
+          ${replication(vm.replication)} ${recovery({ vms: [vm.name] }, snapshot.status.vms, host)}
+          ${graphs({ vm: vm.name }, vm.cpus, vm.memory, events.answer?.events)} ${why(explained)} ${ofVm(vm.name)}
           ${section(
             "history",
             "Events",
@@ -133,7 +135,7 @@ export const vm = (snapshot, { name = "" }) =>
           )}
         </div>
         <div class="side">
-          ${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0]?.failover)} ${vmConsole(vm, host)}
+          ${about({ ...vm, since: snapshot.status.vms[0]?.since }, snapshot.status.vms[0])} ${vmConsole(vm, host)}
         </div>
       </div>`;
   });

@@ -4,6 +4,7 @@ import { address, badge, counted, duration, filter, hostLink, pager, size, state
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import { reasons } from "./overview.js";
+import { isPossible } from "./replica-preview.js";
 import * as actions from "./actions.js";
 
 const chosen = choice((vm) => vm.name);
@@ -29,7 +30,10 @@ function head(column, place) {
 
 const note = (vm, tell) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} %` : tell(vm.name, vm.message || vm.failover?.why));
 
-const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : badge("no", "warn"));
+/** Says whether a VM that does not fail over automatically could be failed over to its replica. */
+export const manualFailover = (recovery) => (recovery && isPossible(recovery) ? "manually" : badge("no", "warn"));
+
+const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm.replicaRecovery));
 
 export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
 

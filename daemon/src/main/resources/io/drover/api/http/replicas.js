@@ -1,0 +1,62 @@
+// The buttons that fail VMs over to their Hyper-V replicas or test them, and their section of a host's or VM's page.
+import { html, nothing } from "./lit-html.js";
+import { section } from "./format.js";
+import { button } from "./actions.js";
+import { ask } from "./dialog.js";
+import { confirmPowerOff, isLost } from "./eviction.js";
+import { failoverPreview, isPossible, readiness, testPreview, toDo } from "./replica-preview.js";
+
+/** @import {Host} from "./eviction-plan.js" */
+/** @import {Obstacle, Recovery} from "./replica-preview.js" */
+/** @typedef {{node: string} | {vms: [string]}} Scope */
+/** @typedef {{replicas: Recovery[]}} Answer */
+
+/** @param {Scope} scope */
+const forScope = (scope) => ({
+  fields: [],
+  requests: () => [{ request: scope }],
+  /** @param {Answer} answer */
+  outcomes: ({ replicas }) => replicas.map(isPossible),
+});
+
+/** @param {Scope} scope */
+export function failOverButton(scope) {
+  /** @type {(obstacle: Obstacle) => unknown} */
+  const remedy = (obstacle) =>
+    obstacle.kind === "not_confirmed_off" && obstacle.node
+      ? html`<p>To do: make sure that ${obstacle.node} is powered off and will stay off.</p>
+          <button type="button" @click=${() => confirmPowerOff(obstacle.node, () => ask(action))}>Confirm power-off</button>`
+      : toDo(obstacle);
+  const action = {
+    ...forScope(scope),
+    verb: "Fail over",
+    object: "node" in scope ? `the VMs of ${scope.node} to their replicas` : `${scope.vms[0]} to its replica`,
+    text: "node" in scope ? "Fail over to replicas" : "Fail over to replica",
+    method: "FailOverReplicas",
+    about: "A replica lacks the writes that had not reached it. Drover leaves the old copy's files alone, and does not start it again.",
+    /** @param {Answer} answer */
+    present: ({ replicas }) => failoverPreview(replicas, remedy),
+  };
+  return button("administrator", { ...action, name: action.text + ": " + ("node" in scope ? scope.node : scope.vms[0]) });
+}
+
+/** @param {Scope} scope */
+const testButton = (scope) =>
+  button("administrator", {
+    ...forScope(scope),
+    verb: "Test",
+    object: "node" in scope ? `the replicas of the VMs of ${scope.node}` : `the replica of ${scope.vms[0]}`,
+    method: "TestReplicas",
+    about:
+      "A test failover starts a copy of the replica without a network, waits for its heartbeat, and removes that copy. The VM is not affected.",
+    /** @param {Answer} answer */
+    present: ({ replicas }) => testPreview(replicas),
+  });
+
+/** @type {(scope: Scope, vms: {replicaRecovery?: Recovery}[], host?: Host) => unknown} */
+export function recovery(scope, vms, host) {
+  const all = vms.flatMap((vm) => vm.replicaRecovery ?? []);
+  if (all.length === 0) return nothing;
+  const buttons = [host && isLost(host) ? failOverButton(scope) : nothing, testButton(scope)];
+  return section("recovery", "Replica failover", buttons, readiness(all));
+}
