@@ -92,9 +92,10 @@ public final class ReplicaObstacles {
 
     /** Turns a host's refusal, which is worded to follow its name, into a sentence about the VM. */
     public static Obstacle ofTarget(NodeId host, Obstacle refusal) {
-        String remedy = refusal.kind() == ObstacleKind.NO_MEMORY
-                ? "stop other VMs on " + host + ", or name only the VMs that you need"
-                : refusal.remedy();
+        String remedy = switch (refusal.kind()) {
+            case NO_MEMORY -> "stop other VMs on " + host + ", or name only the VMs that you need";
+            default -> refusal.remedy().isEmpty() ? "drover node show " + host : refusal.remedy();
+        };
         return Obstacles.of(refusal.kind(), refusal.cause(), host + " " + refusal.why(), remedy)
                 .at(host);
     }

@@ -67,6 +67,7 @@ import io.drover.model.vm.Priority;
 import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.SavedState;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.StorageMove;
 import io.drover.model.vm.StoragePlan;
@@ -130,7 +131,7 @@ final class Samples {
                 Optional.of(MachineSpec.of(
                         "pc-q35-7.2", "EPYC", "uefi", "ide", List.of("52:54:00:00:00:01", "52:54:00:00:00:02"))),
                 ProtectionLevel.MOVED,
-                false,
+                true,
                 new VmTraits(
                         "HV1",
                         1L << 30,
@@ -165,7 +166,8 @@ final class Samples {
                 List.of(),
                 Optional.empty(),
                 false,
-                ReplicaRecord.NONE);
+                new ReplicaRecord(
+                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true))));
     }
 
     static VmRecord givenUpVm() {

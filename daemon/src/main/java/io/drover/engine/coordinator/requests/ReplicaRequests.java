@@ -111,10 +111,7 @@ final class ReplicaRequests {
                 .findFirst()
                 .orElse(preview.get(0));
         Obstacle obstacle = first.obstacles().get(0);
-        return Optional.of(Verdicts.refused(
-                what,
-                first.vm().id() + ": " + obstacle.why(),
-                obstacle.remedy().isEmpty() ? "drover status" : obstacle.remedy()));
+        return Optional.of(Verdicts.refused(what, first.vm().id() + ": " + obstacle.why(), remedy(obstacle)));
     }
 
     private static Verdict accept(Round round, Request.FailOverReplicas request, Plan plan) {
@@ -158,8 +155,12 @@ final class ReplicaRequests {
                 preview.vm().id(), MoveKind.RESTART, preview.vm().phase().node());
         return preview.obstacles().stream()
                 .findFirst()
-                .map(obstacle -> step.ended(StepState.FAILED, now, obstacle.why(), obstacle.remedy(), Optional.empty()))
+                .map(obstacle -> step.ended(StepState.FAILED, now, obstacle.why(), remedy(obstacle), Optional.empty()))
                 .orElseGet(() -> step.to(preview.target().orElseThrow()));
+    }
+
+    private static String remedy(Obstacle obstacle) {
+        return obstacle.remedy().isEmpty() ? "drover status" : obstacle.remedy();
     }
 
     /** Returns why a VM cannot be given {@code prepareReplica}, if it asks for that. */

@@ -92,6 +92,9 @@ final class ReplicaTestSteps {
     }
 
     private static OperationStep ended(ClusterView view, OperationStep step, StepState state, String message) {
-        return step.ended(state, view.now(), message, "", Optional.empty());
+        String remedy = state == StepState.FAILED
+                ? "fix the cause, then: drover replica test " + step.vm().argument()
+                : "";
+        return step.ended(state, view.now(), message, remedy, Optional.empty());
     }
 }

@@ -1,0 +1,276 @@
+package io.drover.engine.coordinator.requests;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.coordination.codec.TraitsCodec;
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.ReplicaOrders;
+import io.drover.engine.coordinator.Requests;
+import io.drover.engine.coordinator.Specs;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.status.VmStates;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.node.ProofKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.ObstacleKind;
+import io.drover.model.problem.RefusalCode;
+import io.drover.model.report.CopyReport;
+import io.drover.model.report.HostAbilities;
+import io.drover.model.report.ReplicaOrder;
+import io.drover.model.report.ReplicaResult;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.vm.VmTraits;
+import java.time.Duration;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Two VMs with local disks run on hv1, and hv2 has their replicas. The larger one, app, starts after db. */
+class ReplicaRequestsTest {
+    private static final NodeId HV1 = new NodeId("hv1");
+    private static final VmSpec DB = local("db", 4);
+    private static final VmSpec APP = local("app", 8).withStartAfter(List.of(DB.id()));
+    private static final Replication STANDBY = Replication.unknown(ReplicationRole.STANDBY)
+            .withState(ReplicationState.REPLICATING)
+            .withStartAction(StartAction.START)
+            .withDataAge(Optional.of(Duration.ofSeconds(40)));
+
+    private final ClusterModel cluster = ClusterModel.of(3).host("hv2", 16);
+
+    private static VmSpec local(String name, long gib) {
+        return Specs.of(name, gib)
+                .knownAs(name, "D:\\" + name + ".vmcx")
+                .withCare(ProtectionLevel.MOVED)
+                .withUnleased(true)
+                .withTraits(new VmTraits("hv1", 0, List.of(MobilityLimit.LOCAL_FILES), List.of(), 0));
+    }
+
+    @BeforeEach
+    void run() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST))
+                .running(DB, "hv1")
+                .running(APP, "hv1");
+        Replication primary = STANDBY.withRole(ReplicationRole.PRIMARY);
+        cluster.host("hv1")
+                .offers(HostAbilities.UNKNOWN
+                        .withComputer("hv1")
+                        .withReplications(Map.of("DB", primary, "APP", primary.withStartAction(StartAction.NOTHING))));
+        reportReplicas(STANDBY);
+        cluster.ticks(25);
+    }
+
+    private void reportReplicas(Replication ofDb, ReplicaResult... results) {
+        CopyReport copy = new CopyReport(GuestState.OFF, "R:\\replica.vmcx", ReplicationRole.STANDBY);
+        HostAbilities sent = HostAbilities.UNKNOWN
+                .withComputer("hv2")
+                .withCopies(Set.of(DB.id(), APP.id()))
+                .withCopyReports(Map.of(DB.id(), copy, APP.id(), copy))
+                .withReplications(Map.of("DB", ofDb, "APP", STANDBY))
+                .withReplicaResults(List.of(results));
+        cluster.host("hv2").offers(TraitsCodec.fromProto(TraitsCodec.toProto(sent)));
+        cluster.ticks(3);
+    }
+
+    private void loseHost() {
+        cluster.host("hv1").powerOff();
+        cluster.ticks(60);
+    }
+
+    private void loseHostAndConfirm() {
+        loseHost();
+        assertThat(cluster.ask(Requests.confirmDead("hv1", true))).isInstanceOf(Verdict.Accepted.class);
+        cluster.ticks(2);
+    }
+
+    private static Request failover(Request.Context context) {
+        return new Request.FailOverReplicas(context, List.of(), Optional.of(HV1), false);
+    }
+
+    private List<ReplicaRecovery> preview() {
+        return ((Verdict.Planned) cluster.ask(failover(Requests.DRY_RUN)))
+                .plan()
+                .replicas();
+    }
+
+    private List<ObstacleKind> obstacles() {
+        return preview().stream()
+                .flatMap(each -> each.obstacles().stream())
+                .map(Obstacle::kind)
+                .toList();
+    }
+
+    private List<ReplicaOrder> orders(String host) {
+        return ReplicaOrders.due(
+                cluster.view().vms(),
+                cluster.operations().values(),
+                cluster.host(host).report());
+    }
+
+    @Test
+    void aNewCoordinatorPreviewsTheOrderTheLossAndTheOldCopies() {
+        loseHostAndConfirm();
+        cluster.newCoordinator().ticks(2);
+
+        List<ReplicaRecovery> preview = preview();
+
+        assertThat(preview)
+                .allMatch(ReplicaRecovery::isPossible)
+                .extracting(each -> each.vm().id())
+                .containsExactly(DB.id(), APP.id());
+        assertThat(preview.get(0).replica().orElseThrow().safeUntil())
+                .contains(cluster.now().minusSeconds(40));
+        assertThat(preview.get(0).warnings())
+                .singleElement()
+                .asString()
+                .contains("will start the old copy", "disconnect");
+        assertThat(preview.get(1).warnings()).isEmpty();
+    }
+
+    @Test
+    void anExpiredLeaseIsNotEnoughAndTheAlertNamesTheCommand() {
+        loseHost();
+
+        assertThat(cluster.node("hv1").proof()).isEqualTo(ProofKind.LEASE_EXPIRED);
+        assertThat(obstacles()).containsOnly(ObstacleKind.NOT_CONFIRMED_OFF);
+        assertThat(cluster.refused(failover(Requests.ADMIN)).why()).contains("not confirmed to be off");
+        assertThat(Diagnosis.of(cluster.view(), Validation.NONE, vm -> Optional.empty())
+                        .problems())
+                .filteredOn(problem -> problem.kind() == FaultKind.NODE_DOWN)
+                .map(FaultCatalog::toDo)
+                .singleElement()
+                .asString()
+                .contains("drover replica failover --node hv1");
+    }
+
+    @Test
+    void rolesExtendedReplicationAndUnexpectedStatesAreObstacles() {
+        loseHostAndConfirm();
+
+        reportReplicas(STANDBY.withIsClusterRole(true));
+        assertThat(obstacles()).containsExactly(ObstacleKind.CLUSTER_ROLE);
+        reportReplicas(STANDBY.withIsExtended(true));
+        assertThat(obstacles()).containsExactly(ObstacleKind.EXTENDED_REPLICATION);
+        for (ReplicationState state : EnumSet.complementOf(EnumSet.of(ReplicationState.REPLICATING))) {
+            reportReplicas(STANDBY.withState(state));
+            assertThat(obstacles()).as("%s", state).containsExactly(ObstacleKind.REPLICA_NOT_READY);
+        }
+        assertThat(preview().get(1).warnings()).singleElement().asString().contains("starts after db");
+    }
+
+    @Test
+    void aVmThatDoesNotFitWithTheOthersIsLeftOut() {
+        cluster.running("other", "hv2", 6);
+        loseHostAndConfirm();
+        assertThat(obstacles()).containsExactly(ObstacleKind.NO_MEMORY);
+
+        OperationId operation = cluster.begin(failover(Requests.ADMIN));
+        cluster.ticks(3);
+
+        assertThat(cluster.step(operation, "app").state()).isEqualTo(StepState.FAILED);
+        assertThat(cluster.nodeOf("app")).isEqualTo("hv1");
+        assertThat(orders("hv2")).containsExactly(ReplicaOrder.failOver(DB));
+    }
+
+    @Test
+    void aHostThatRejoinsJustBeforeTheWriteKeepsItsVms() {
+        loseHostAndConfirm();
+        OperationId operation = cluster.begin(failover(Requests.ADMIN));
+
+        cluster.meanwhile(() -> cluster.joinAgain(HV1)).tick();
+        cluster.meanwhile(() -> {});
+
+        assertThat(cluster.end(operation).state()).isEqualTo(OperationState.FAILED);
+        assertThat(cluster.nodeOf("db")).isEqualTo("hv1");
+        assertThat(orders("hv2")).isEmpty();
+    }
+
+    @Test
+    void neitherARefusalNorACancellationChangesTheRecordBack() {
+        loseHostAndConfirm();
+        OperationId operation = cluster.begin(failover(Requests.ADMIN));
+        cluster.ticks(2);
+
+        reportReplicas(
+                STANDBY,
+                new ReplicaResult(ReplicaOrder.failOver(DB), ReplicaResult.Outcome.REFUSED, "it is suspended"));
+        cluster.ask(Requests.cancel(operation));
+
+        assertThat(cluster.end(operation).steps())
+                .extracting(OperationStep::state)
+                .containsExactly(StepState.FAILED, StepState.CANCELLED);
+        assertThat(VmStates.of(cluster.vm("db"), cluster.view()).cause()).isEqualTo(Cause.REPLICA_FAILOVER);
+        assertThat(cluster.refused(Requests.start("db")).why()).contains("it is suspended");
+        assertThat(orders("hv2")).containsExactlyInAnyOrder(ReplicaOrder.failOver(DB), ReplicaOrder.failOver(APP));
+    }
+
+    @Test
+    void aHostTestsOneReplicaAtATimeAndTheResultsAreStored() {
+        OperationId operation = cluster.begin(
+                new Request.FailOverReplicas(Requests.ADMIN, List.of(DB.id(), APP.id()), Optional.empty(), true));
+        cluster.ticks(2);
+        assertThat(orders("hv2")).containsExactly(ReplicaOrder.test(DB, operation));
+
+        reportReplicas(STANDBY, ReplicaResult.success(ReplicaOrder.test(DB, operation)));
+        reportReplicas(
+                STANDBY,
+                new ReplicaResult(ReplicaOrder.test(APP, operation), ReplicaResult.Outcome.FAILED, "no heartbeat"));
+
+        assertThat(cluster.end(operation).message()).isEqualTo("1 of 2 passed; left: app (no heartbeat)");
+        assertThat(Stream.of("db", "app")
+                        .map(vm -> cluster.vm(vm)
+                                .replica()
+                                .lastTest()
+                                .orElseThrow()
+                                .hasPassed()))
+                .containsExactly(true, false);
+    }
+
+    @Test
+    void preparingAVmReachesBothCopies() {
+        cluster.ask(Requests.set("db", "prepareReplica", "true"));
+
+        assertThat(orders("hv1")).isEqualTo(orders("hv2")).containsExactly(ReplicaOrder.prepare(DB));
+    }
+
+    @Test
+    void preparingAVmNeedsAThirdVoter() {
+        ClusterModel pair = ClusterModel.of(2)
+                .settings(cluster.settings())
+                .running(DB, "hv1")
+                .ticks(2);
+
+        assertThat(pair.refused(Requests.set("db", "prepareReplica", "true")).why())
+                .contains("needs 3 voters");
+    }
+
+    @Test
+    void nothingIsAcceptedWhileOlderVersionsMayRun() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.REPLICA_FAILOVER - 1));
+
+        assertThat(Stream.of(failover(Requests.ADMIN), Requests.set("db", "prepareReplica", "true"))
+                        .map(request -> cluster.refused(request).code()))
+                .containsOnly(RefusalCode.FEATURE_LEVEL);
+    }
+}
