@@ -33,6 +33,7 @@ import io.drover.cli.status.NotifyCommand;
 import io.drover.cli.status.StatusCommand;
 import io.drover.cli.status.SupportBundleCommand;
 import io.drover.cli.status.ValidateCommand;
+import io.drover.cli.vm.ReplicaCommand;
 import io.drover.cli.vm.VmCommand;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -98,6 +99,7 @@ final class CommandTree {
         commands.put("cluster", ClusterCommand::new);
         commands.put("node", NodeCommand::new);
         commands.put("vm", VmCommand::new);
+        commands.put("replica", ReplicaCommand::new);
         commands.put("balance", BalanceCommand::new);
         commands.put("capacity", CapacityCommand::new);
         commands.put("validate", ValidateCommand::new);

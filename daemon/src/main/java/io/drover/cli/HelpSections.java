@@ -22,7 +22,7 @@ final class HelpSections {
             new Group("Placement", List.of("balance", "capacity", "rules", "rack")),
             new Group(
                     "Maintenance and recovery",
-                    List.of("maintenance", "disarm", "arm", "quorum", "backup", "restore", "upgrade")),
+                    List.of("maintenance", "disarm", "arm", "quorum", "replica", "backup", "restore", "upgrade")),
             new Group("Setup", List.of("cluster", "config", "certs", "integration", "notify", "local", "completion")),
             new Group(
                     "Internal commands, used by the installer and the services",
@@ -63,6 +63,9 @@ final class HelpSections {
             "drover vm stop \"test*\" --wait",
             "drover vm migrate sql1 --to hv2 --wait",
             "drover vm explain sql1",
+            "drover replica failover --node hv1 --dry-run",
+            "drover replica failover dc1 sql1 --wait",
+            "drover replica test --node hv1 --wait",
             "drover op list --running",
             "drover balance --dry-run",
             "drover rules add controllers separate dc1 dc2 --enforced",

@@ -180,12 +180,17 @@ public abstract class WriteCommand extends BaseCommand.Client {
 
     /** Refuses a dangerous change if nobody can confirm it. */
     public final void requireAnswer(String argument) {
+        requireAnswer(argument, "can turn VMs off");
+    }
+
+    /** The same for another danger, worded to follow "this command". */
+    public final void requireAnswer(String argument, String danger) {
         if (!dryRun && !program().isAnsweredFor()) {
             throw CommandException.of(
                     ExitCode.USAGE,
                     "'" + (spec().qualifiedName() + " " + argument).strip()
                             + "' needs confirmation; nothing was changed",
-                    "this command can turn VMs off, and there is no terminal to ask for confirmation",
+                    "this command " + danger + ", and there is no terminal to ask for confirmation",
                     "see what it would do with --dry-run",
                     "add --yes if you are sure");
         }
@@ -219,7 +224,8 @@ public abstract class WriteCommand extends BaseCommand.Client {
         return ExitCode.DONE;
     }
 
-    private ExitCode follow(ClusterClient client, Message answer, boolean wait) {
+    /** Prints the operation that a response has begun, optionally after waiting for its end. */
+    public final ExitCode follow(ClusterClient client, Message answer, boolean wait) {
         OperationRecord started =
                 part(answer, "operation", OperationRecord.class).orElse(OperationRecord.getDefaultInstance());
         if (!wait || started.getId().isEmpty()) {
@@ -242,7 +248,8 @@ public abstract class WriteCommand extends BaseCommand.Client {
         return OperationWatch.verdict(program(), ended);
     }
 
-    private <T extends Message> void print(T answer, List<String> lines) {
+    /** Prints the response for programs, or the lines for people. */
+    protected final void print(Message answer, List<String> lines) {
         program().printer().print(() -> ProtoJson.tree(answer), () -> program().inLocalTime(lines));
     }
 

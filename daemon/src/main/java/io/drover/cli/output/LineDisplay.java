@@ -32,7 +32,7 @@ public final class LineDisplay implements ProgressDisplay {
     public void update(WatchOperationResponse picture) {
         OperationRecord operation = picture.getOperation();
         for (OperationStep step : operation.getStepsList()) {
-            show(step);
+            show(operation, step);
         }
         if (operation.getCancelRequested() && operation.getState() == OperationState.OPERATION_STATE_RUNNING) {
             showIfNew("cancel", StateLabels.title(operation) + ": cancelling");
@@ -46,8 +46,8 @@ public final class LineDisplay implements ProgressDisplay {
         }
     }
 
-    private void show(OperationStep step) {
-        String state = step.getVm() + ": " + describe(step);
+    private void show(OperationRecord operation, OperationStep step) {
+        String state = step.getVm() + ": " + describe(operation, step);
         String message = OperationView.withRemedy(step.getMessage(), step.getRemedy());
         if (!isNew("vm " + step.getVm(), state + message)) {
             return;
@@ -75,9 +75,11 @@ public final class LineDisplay implements ProgressDisplay {
         out.flush();
     }
 
-    private static String describe(OperationStep step) {
+    private static String describe(OperationRecord operation, OperationStep step) {
         StringBuilder text = new StringBuilder(StateLabels.lower(step.getState()));
-        if (!step.getSource().isEmpty() && !step.getTarget().isEmpty()) {
+        if (OperationView.isOfReplicas(operation)) {
+            text.append(step.getTarget().isEmpty() ? "" : " (replica on " + step.getTarget() + ")");
+        } else if (!step.getSource().isEmpty() && !step.getTarget().isEmpty()) {
             text.append(" (")
                     .append(StateLabels.lower(step.getKind()))
                     .append(' ')

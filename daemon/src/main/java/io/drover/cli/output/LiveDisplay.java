@@ -68,7 +68,10 @@ public final class LiveDisplay implements ProgressDisplay {
         for (OperationStep step : steps.subList(0, Math.min(GREATEST_ROWS, steps.size()))) {
             String name = step.getVm() + " ".repeat(nameWidth - step.getVm().length());
             MoveProgress move = progress.getOrDefault(step.getVm(), MoveProgress.getDefaultInstance());
-            lines.add(fit("  " + name + "  " + describe(step, move)));
+            String text = OperationView.isOfReplicas(operation)
+                    ? pad(StateLabels.lower(step.getState()), 11) + step.getMessage()
+                    : describe(step, move);
+            lines.add(fit("  " + name + "  " + text));
         }
         if (steps.size() > GREATEST_ROWS) {
             lines.add("  and " + (steps.size() - GREATEST_ROWS) + " more");
@@ -80,7 +83,7 @@ public final class LiveDisplay implements ProgressDisplay {
         String elapsed = operation.hasCreatedAt()
                 ? ", " + Quantities.duration(Quantities.between(operation.getCreatedAt(), now))
                 : "";
-        long moving = OperationView.count(operation, StepState.STEP_STATE_RUNNING);
+
         long waiting = OperationView.count(operation, StepState.STEP_STATE_WAITING);
         long failed = OperationView.count(operation, StepState.STEP_STATE_FAILED);
         String deadline = "";
@@ -89,7 +92,7 @@ public final class LiveDisplay implements ProgressDisplay {
             deadline = left.isNegative() ? ", deadline passed" : ", deadline in " + Quantities.duration(left);
         }
         return StateLabels.title(operation) + ": " + OperationView.count(operation, StepState.STEP_STATE_DONE) + " of "
-                + operation.getStepsCount() + " done, " + moving + " moving, " + waiting + " waiting"
+                + operation.getStepsCount() + " done, " + OperationView.running(operation) + ", " + waiting + " waiting"
                 + (failed > 0 ? ", " + failed + " failed" : "") + elapsed + deadline;
     }
 

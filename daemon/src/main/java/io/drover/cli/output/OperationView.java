@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.proto.v1.OperationKind;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
 import io.drover.proto.v1.OperationStep;
@@ -72,6 +73,9 @@ public final class OperationView {
 
     /** Renders one row per VM, with blackout and duration. */
     public static List<String> steps(OperationRecord operation, boolean colours) {
+        if (isOfReplicas(operation)) {
+            return replicaSteps(operation, colours);
+        }
         Table table = new Table()
                 .column("VM")
                 .column("STATE")
@@ -97,6 +101,30 @@ public final class OperationView {
                     withRemedy(step.getMessage(), step.getRemedy()));
         }
         return table.lines(colours);
+    }
+
+    private static List<String> replicaSteps(OperationRecord operation, boolean colours) {
+        Table table =
+                new Table().column("VM").column("STATE").column("REPLICA ON").column("MESSAGE");
+        for (OperationStep step : operation.getStepsList()) {
+            table.row(
+                    step.getVm(),
+                    StateLabels.state(step.getState()),
+                    step.getTarget(),
+                    withRemedy(step.getMessage(), step.getRemedy()));
+        }
+        return table.lines(colours);
+    }
+
+    /** The steps of these operations are stored as restarts, but move nothing. */
+    static boolean isOfReplicas(OperationRecord operation) {
+        return operation.getKind() == OperationKind.OPERATION_KIND_REPLICA_FAILOVER
+                || operation.getKind() == OperationKind.OPERATION_KIND_REPLICA_TEST;
+    }
+
+    /** Counts the running steps: {@code 2 moving}. */
+    static String running(OperationRecord operation) {
+        return count(operation, StepState.STEP_STATE_RUNNING) + (isOfReplicas(operation) ? " starting" : " moving");
     }
 
     /** The step of a start or a stop is stored as a restart. */
@@ -155,7 +183,7 @@ public final class OperationView {
                 .filter(step -> step.getState() == StepState.STEP_STATE_WAITING)
                 .map(step -> step.getVm() + (step.getMessage().isEmpty() ? " waits" : ": " + step.getMessage()))
                 .toList();
-        String text = moving == 0 ? "" : moving + " moving";
+        String text = moving == 0 ? "" : running(operation);
         if (!waiting.isEmpty()) {
             text += (text.isEmpty() ? "" : ", ") + waiting.size() + " waiting (" + waiting.get(0)
                     + (waiting.size() > 1 ? ", ..." : "") + ")";

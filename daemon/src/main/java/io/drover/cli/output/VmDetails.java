@@ -49,6 +49,9 @@ public final class VmDetails {
         if (vm.hasReplication()) {
             ReplicationView.addTo(details, vm.getReplication(), colours);
         }
+        if (vm.hasReplicaRecovery()) {
+            new RecoveryView(at, zone, colours).addTo(details, vm.getReplicaRecovery());
+        }
         details.line("drained from", vm.getDrainedFrom());
 
         details.line("memory", Quantities.bytes(vm.getMemory()));

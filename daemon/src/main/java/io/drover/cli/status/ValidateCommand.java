@@ -12,6 +12,7 @@ import io.drover.cli.command.Lookup;
 import io.drover.cli.output.Colour;
 import io.drover.cli.output.EstimateView;
 import io.drover.cli.output.Quantities;
+import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.RehearsalView;
 import io.drover.cli.output.ReplicationView;
 import io.drover.cli.output.Table;
@@ -35,6 +36,7 @@ import io.drover.proto.v1.RehearsalResult;
 import io.drover.proto.v1.RehearsalServiceGrpc;
 import io.drover.proto.v1.VmPriority;
 import io.drover.proto.v1.VmStatus;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -52,7 +54,8 @@ import picocli.CommandLine.Parameters;
                     + " The check does not affect running VMs.",
             "Also estimates each VM's failover time, and suggests how to shorten it."
                     + " Suggestions do not affect the exit code.",
-            "For Hyper-V hosts, also shows the last test failover and the state of Hyper-V Replica.",
+            "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica,"
+                    + " and which VMs could be recovered from their replicas.",
             "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a"
                     + " fencing device fails its test, replication is failing or unknown, or no VM would"
                     + " start after a power failure."
@@ -98,7 +101,7 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .printer()
                 .print(
                         () -> tree(vms, hosts, problems, rehearsals, advice),
-                        () -> lines(vms, hosts, problems, rehearsals, advice));
+                        () -> lines(vms, hosts, problems, rehearsals, advice, Quantities.instant(status.getAt())));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && vms.stream()
                         .filter(VmStatus::hasReplication)
@@ -166,6 +169,13 @@ public final class ValidateCommand extends BaseCommand.Client {
         problems.forEach(tree.putArray("problems")::add);
         tree.set("rehearsals", ProtoJson.array(rehearsals));
         tree.set("advice", ProtoJson.array(advice));
+        ArrayNode recoveries = tree.putArray("replicaRecovery");
+        RecoveryView.byHost(vms)
+                .forEach((host, replicas) -> recoveries
+                        .addObject()
+                        .put("node", host)
+                        .put("fitTogether", RecoveryView.fitTogether(replicas))
+                        .set("vms", ProtoJson.array(replicas)));
         return tree;
     }
 
@@ -174,7 +184,8 @@ public final class ValidateCommand extends BaseCommand.Client {
             List<NodeStatus> hosts,
             List<String> problems,
             List<RehearsalResult> rehearsals,
-            List<FailoverAdvice> advice) {
+            List<FailoverAdvice> advice,
+            Instant now) {
         Table ofVms = new Table()
                 .column("VM")
                 .column("NODE")
@@ -204,6 +215,8 @@ public final class ValidateCommand extends BaseCommand.Client {
         }
         lines.addAll(ReplicationView.table(vms, program().printer().colours()));
         lines.addAll(ReplicationView.findings(vms));
+        lines.addAll(
+                new RecoveryView(now, program().surroundings().zone(), program().colours()).hosts(vms));
         lines.addAll(RehearsalView.results(
                 rehearsals, program().surroundings().zone(), program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));

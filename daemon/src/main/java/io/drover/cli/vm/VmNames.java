@@ -48,12 +48,8 @@ record VmNames(List<String> given) {
                             ? typed
                             : Lookup.byNameOnHost(client.status(), typed).orElse(typed));
         }
-        GetStatusResponse status = client.status();
         // A mistyped name is found before anything is changed.
-        List<String> names = given.stream()
-                .flatMap(each -> named(status, each).stream())
-                .distinct()
-                .toList();
+        List<String> names = in(client.status());
         return program.printingOneList(() -> {
             ExitCode code = ExitCode.DONE;
             for (String name : names) {
@@ -62,6 +58,14 @@ record VmNames(List<String> given) {
             }
             return code;
         });
+    }
+
+    /** Returns the names of the clustered VMs that are meant. */
+    List<String> in(GetStatusResponse status) {
+        return given.stream()
+                .flatMap(each -> named(status, each).stream())
+                .distinct()
+                .toList();
     }
 
     private static ExitCode tryOne(RootCommand program, String name, Function<String, ExitCode> act) {
