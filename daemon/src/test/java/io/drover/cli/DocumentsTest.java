@@ -26,6 +26,7 @@ import io.drover.model.vm.ReplicationFindingKind;
 import io.drover.model.vm.ReplicationHealth;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.CertificateStatus;
 import io.drover.proto.v1.DiscoveredVm;
@@ -154,7 +155,8 @@ class DocumentsTest {
                 ReplicationHealth.class,
                 ReplicationRole.class,
                 ReplicationState.class,
-                ReplicationFindingKind.class)) {
+                ReplicationFindingKind.class,
+                StartAction.class)) {
             String source =
                     Files.readString(Path.of("src/main/java", type.getName().replace('.', '/') + ".java"));
             text.append("\n## " + type.getSimpleName() + "\n\n| Label | Meaning |\n|---|---|\n");

@@ -29,6 +29,8 @@ import io.drover.proto.v1.EvacuateNodeResponse;
 import io.drover.proto.v1.Event;
 import io.drover.proto.v1.ExplainVmRequest;
 import io.drover.proto.v1.ExplainVmResponse;
+import io.drover.proto.v1.FailOverReplicasRequest;
+import io.drover.proto.v1.FailOverReplicasResponse;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.FenceNodeResponse;
 import io.drover.proto.v1.GetConfigRequest;
@@ -58,6 +60,7 @@ import io.drover.proto.v1.RemoveVmRequest;
 import io.drover.proto.v1.RemoveVmResponse;
 import io.drover.proto.v1.RemoveVoterRequest;
 import io.drover.proto.v1.RemoveVoterResponse;
+import io.drover.proto.v1.ReplicaRecovery;
 import io.drover.proto.v1.ResumeNodeRequest;
 import io.drover.proto.v1.ResumeNodeResponse;
 import io.drover.proto.v1.SetConfigRequest;
@@ -68,6 +71,8 @@ import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StartVmResponse;
 import io.drover.proto.v1.StopVmRequest;
 import io.drover.proto.v1.StopVmResponse;
+import io.drover.proto.v1.TestReplicasRequest;
+import io.drover.proto.v1.TestReplicasResponse;
 import io.drover.proto.v1.VmState;
 import io.drover.proto.v1.VmStatus;
 import io.drover.proto.v1.WatchEventsRequest;
@@ -105,6 +110,7 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
     private List<WatchOperationResponse> pictures = List.of();
     private List<Event> events = List.of();
     private DiscoverVmsResponse discovered = DiscoverVmsResponse.getDefaultInstance();
+    private final Queue<List<ReplicaRecovery>> previews = new ArrayDeque<>();
     private boolean breakWatch;
     private boolean holdWatch;
 
@@ -541,5 +547,37 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
     @Override
     public void explainVm(ExplainVmRequest request, StreamObserver<ExplainVmResponse> observer) {
         answer(request, observer, AdministrationSamples::explanation);
+    }
+
+    /** Each call about replicas takes the next of these previews; the last one stays. */
+    synchronized FakeCluster replicas(ReplicaRecovery... preview) {
+        previews.add(List.of(preview));
+        return this;
+    }
+
+    private List<ReplicaRecovery> nextPreview() {
+        return previews.size() > 1 ? previews.remove() : previews.element();
+    }
+
+    @Override
+    public void failOverReplicas(FailOverReplicasRequest request, StreamObserver<FailOverReplicasResponse> observer) {
+        answer(
+                request,
+                observer,
+                () -> FailOverReplicasResponse.newBuilder()
+                        .setOperation(unlessDry(request.getContext().getDryRun()))
+                        .addAllReplicas(nextPreview())
+                        .build());
+    }
+
+    @Override
+    public void testReplicas(TestReplicasRequest request, StreamObserver<TestReplicasResponse> observer) {
+        answer(
+                request,
+                observer,
+                () -> TestReplicasResponse.newBuilder()
+                        .setOperation(unlessDry(request.getContext().getDryRun()))
+                        .addAllReplicas(nextPreview())
+                        .build());
     }
 }
