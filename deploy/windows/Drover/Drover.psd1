@@ -31,6 +31,7 @@
         'Get-DroverNode'
         'Get-DroverOperation'
         'Get-DroverRack'
+        'Get-DroverReplica'
         'Get-DroverRule'
         'Get-DroverSetting'
         'Get-DroverVM'
@@ -49,6 +50,7 @@
         'Set-DroverRack'
         'Set-DroverVM'
         'Start-DroverMaintenance'
+        'Start-DroverReplicaFailover'
         'Start-DroverVM'
         'Stop-DroverMaintenance'
         'Stop-DroverOperation'
@@ -56,5 +58,6 @@
         'Suspend-DroverMaintenance'
         'Suspend-DroverNode'
         'Test-DroverIntegration'
+        'Test-DroverReplica'
     )
 }

@@ -7,6 +7,7 @@
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Operations.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Changing.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Vms.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Replicas.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Settings.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Integrations.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Cluster.ps1')

@@ -283,6 +283,64 @@ Test-Case 'the uninstaller gives VMs their actions back, but not a registration 
     Assert-Equal (Read-Change) 'set VM id=A recovery=3 start=4; set VM id=a notes=mine'
 }
 
+# Takes "STATE MODE REPLICATION-STATE", and the last two again for the other copy if its host answers.
+function Uninstall-WithReplica([string] $Copies) {
+    $state, $mode, $replication, $other = -split $Copies
+    $machine.Vms = @(@{
+            Id = 'a'; Name = 'web'; Path = 'D:\web'; ConfigurationLocation = New-VmFolder web
+            Notes = 'Drover: the automatic start action was 4 (always start).'
+            State = $state; ReplicationMode = $mode; ReplicationState = $replication
+            Replica = $other ? @{ ReplicationMode = $other[0]; ReplicationState = $other[1] } : $null
+        })
+    Uninstall
+}
+
+Test-Case 'the uninstaller restores the start action of both copies of a replicated VM' {
+    $current = 'Running Primary Replicating', 'Off Primary Replicating Replica Replicating', 'Off Replica Replicating',
+        'Running Replica FailedOverWaitingCompletion', 'Running None Disabled'
+    foreach ($copies in $current) {
+        Uninstall-WithReplica $copies
+        Assert-Like "${copies}: $(Read-Change)" '*: set VM id=A start=4*'
+    }
+}
+
+Test-Case 'the uninstaller leaves off what may be the old copy of a Replica failover' {
+    $doubtful = 'Off Primary Replicating Replica FailedOverWaitingCompletion', 'Running Primary Error Replica FailedOver',
+        'Off Primary Error Primary Replicating', 'Off Primary Replicating', 'Off None Disabled'
+    foreach ($copies in $doubtful) {
+        Assert-Like "${copies}: $(Uninstall-WithReplica $copies)" "*: VM 'web' was not changed*failed over to its replica*"
+        Assert-Equal (Read-Change) ''
+    }
+}
+
+Test-Case 'the module previews a Replica failover, asks, and sends only the VMs that it has shown' {
+    $module = Import-Module "$PSScriptRoot/../Drover" -PassThru
+    $sent = . $module {
+        function Invoke-Method([string] $Method, [hashtable] $Request) {
+            if ($Request.node -eq 'alone') { throw (New-Failure -Message 'no coordinator' -Kind 'NoCoordinator') }
+            if ($Request.context.dryRun -eq $false) { $script:sent.Add("$Method $($Request.vms)$($Request.node)") }
+            $both = @{ source = 'hv1'; target = 'hv2'; warnings = @('no network') }
+            $replicas = ($both + @{ vm = 'dc'; obstacles = @(); safeUntil = '2026-11-23T12:00:00Z' }), ($both + @{ vm = 'sql'; obstacles = @(@{ why = 'no memory' }) })
+            $vms = $replicas | ForEach-Object { @{ name = $_.vm; replicaRecovery = $_ } }
+            @{ replicas = $replicas; vms = $vms; operation = @{ id = '1-1'; state = 'Completed' } } | ConvertTo-Json -Depth 9 | ConvertFrom-Json
+        }
+        , ($script:sent = [Collections.Generic.List[string]]::new())
+    }
+    try {
+        $preview = Start-DroverReplicaFailover -Node hv1 -WhatIf 3>&1 | Out-String -Width 200
+        Assert-Like $preview '*dc, sql: no network*sql: left out: no memory*dc*True*hv2*2026*sql*False*unknown*'
+        Assert-Failure { Start-DroverReplicaFailover -Node hv1 3>$null } '*NonInteractive*'
+        Assert-Failure { Start-DroverReplicaFailover -Node alone } '*drover quorum force*'
+        Get-DroverReplica -Node hv2 | Start-DroverReplicaFailover -Confirm:$false
+        Assert-Equal $sent ''
+        Assert-Failure { Start-DroverReplicaFailover -Node hv1 -Confirm:$false 3>$null } 'sql was left out: no memory*'
+        Assert-Failure { Get-DroverReplica -Node hv1 | Test-DroverReplica 3>$null } 'sql was left out*'
+        Assert-Equal $sent 'FailOverReplicas dc; TestReplicas dc'
+    } finally {
+        Remove-Module $module
+    }
+}
+
 function Initialize-Domain([string[]] $Names, [hashtable] $Options = @{}) {
     Invoke-Script 'Initialize-DroverDomain' ($Options + @{ Hosts = $Names | ForEach-Object { "$_.corp.example" }; FileServer = 'fs.corp.example' })
 }

@@ -421,10 +421,18 @@ function Remove-VMMigrationNetwork([Parameter(Mandatory)] [string] $Subnet) {
 }
 
 function Get-VM {
-    [CmdletBinding()] param([guid] $Id)
+    [CmdletBinding()] param($Id, [string] $ComputerName)
+    if ($ComputerName) { return ($machine.Vms | Where-Object Id -eq $Id)['Replica'] ?? (Write-Error "$ComputerName does not answer.") }
     if ($Id) { return $Id -eq $machine.VmId ? 'the VM' : (Write-Error "There is no VM $Id.") }
-    $env:EMULATED_HOSTS ? (Get-EmulatedVm $env:COMPUTERNAME) : $machine.Vms | ForEach-Object { $_ }
+    $env:EMULATED_HOSTS ? (Get-EmulatedVm $env:COMPUTERNAME) : $machine.Vms | ForEach-Object {
+        $vm = [pscustomobject] $_
+        $defaults = @{ ReplicationMode = 'None'; Path = '\\fs\vms' }
+        $defaults.Keys | Where-Object { -not $vm.PSObject.Properties[$_] } | ForEach-Object { $vm | Add-Member $_ $defaults[$_] }
+        $vm
+    }
 }
+
+function Get-VMReplication([Parameter(Mandatory)] $VM) { @{ ReplicaServer = 'hv2.corp.example' } }
 
 function Set-VM {
     [CmdletBinding(SupportsShouldProcess)] param([Parameter(Mandatory)] $VM, [string] $Notes)

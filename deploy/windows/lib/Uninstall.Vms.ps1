@@ -52,6 +52,29 @@ function Test-Superseded {
     $false
 }
 
+# Returns why a VM may be the old copy of a Replica failover, or nothing. Its own host has no record of that failover.
+function Get-ReplicaDoubt {
+    param([object] $VM)
+
+    $isRunning = "$($VM.State)" -eq 'Running'
+    if ("$($VM.ReplicationMode)" -eq 'None') {
+        # Drover changes the start action of a VM on local disks to prepare it, so this one was replicated.
+        if (-not $isRunning -and $VM.Path -match '^[A-Z]:\\(?!ClusterStorage\\)') {
+            'It is neither running nor replicated.'
+        }
+    } elseif ("$($VM.ReplicationMode)" -eq 'Primary' -and -not ($isRunning -and "$($VM.ReplicationState)" -eq 'Replicating')) {
+        try {
+            $server = (Get-VMReplication -VM $VM -ErrorAction Stop).ReplicaServer
+            $other = Get-VM -ComputerName $server -Id $VM.Id -ErrorAction Stop
+            if ("$($other.ReplicationMode)" -ne 'Replica' -or "$($other.ReplicationState)" -ne 'Replicating') {
+                "Its copy on $server has the mode $($other.ReplicationMode) and the state $($other.ReplicationState)."
+            }
+        } catch {
+            "Its replica could not be checked: $_"
+        }
+    }
+}
+
 function Restore-AutomaticAction {
     [CmdletBinding(SupportsShouldProcess, ConfirmImpact = 'High')]
     param()
@@ -74,6 +97,9 @@ function Restore-AutomaticAction {
         }
         if ($isSuperseded) {
             Write-Warning "VM '$($vm.Name)' was not changed, because a failover has superseded this registration. Do not start it: it uses the disks of the current VM. Removing it can merge that VM's checkpoints."
+            continue
+        } elseif ($doubt = Get-ReplicaDoubt -VM $vm) {
+            Write-Warning "VM '$($vm.Name)' was not changed, because it may have failed over to its replica. If it is the current copy, use Set-VM to restore the start action in its notes. $doubt"
             continue
         } elseif (-not $PSCmdlet.ShouldProcess("VM '$($vm.Name)'", 'restore the automatic start and recovery actions')) {
             continue

@@ -125,6 +125,12 @@ foreach ($clear in 'Clear-DroverQuarantine', 'Clear-DroverFault') {
 }
 Assert-Like 'cancellation' (Get-Failure { Stop-DroverOperation 9-9 }) '*9-9*'
 
+# Hyper-V Replica, which these VMs do not use.
+Assert-Like 'no replicas' @(Get-DroverReplica).Count '0'
+Assert-Like 'replica preview' (Start-DroverReplicaFailover vm1 -WhatIf).Obstacles '*highly available*'
+Assert-Like 'replica test' (Get-Failure { Get-DroverVM | Test-DroverReplica }) 'DroverRefused*vm1*replica*vm2*'
+Assert-Like 'preparation' (Set-DroverVM vm1 @{ prepareReplica = $true }).Spec.prepareReplica 'True'
+
 # History.
 Assert-Like 'operations' (Get-DroverOperation | Out-String -Width 200) '*Start*vm2*Completed*Drain*node1*'
 $events = Get-DroverEvent -Newest 200
