@@ -9,6 +9,7 @@ import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
+import io.drover.hyperv.replica.HypervReplicas;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -30,6 +31,7 @@ final class GuestStatuses {
     private final AutomaticRestarts restarts;
     private final HypervMigration migration;
     private final HypervManagement management;
+    private final HypervReplicas replicas;
     private final FailoverParts parts;
     private final Set<VmId> forgotten = ConcurrentHashMap.newKeySet();
     private volatile boolean readsDefinitions = true;
@@ -41,6 +43,7 @@ final class GuestStatuses {
             Endings endings,
             HypervMigration migration,
             HypervManagement management,
+            HypervReplicas replicas,
             FailoverParts parts) {
         this.inventory = inventory;
         this.names = names;
@@ -49,6 +52,7 @@ final class GuestStatuses {
         this.restarts = new AutomaticRestarts(endings);
         this.migration = migration;
         this.management = management;
+        this.replicas = replicas;
         this.parts = parts;
     }
 
@@ -129,7 +133,7 @@ final class GuestStatuses {
                 ending == Ending.SHUT_DOWN,
                 Optional.empty(),
                 migration.isUnderWay(vm) ? "" : system.busyWith(),
-                system.replicationRole(),
+                readsDefinitions ? replicas.roleOf(system) : system.replicationRole(),
                 management.vitals(system),
                 ending == Ending.UNDECIDED,
                 readsDefinitions ? restarts.lastCrash(system, ending) : 0);

@@ -30,12 +30,14 @@ import io.drover.hyperv.management.FileServers;
 import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.hyperv.moves.LocalVms;
+import io.drover.hyperv.replica.HypervReplicas;
 import io.drover.hyperv.smb.SmbFileServers;
 import io.drover.hyperv.wsman.CimSession;
 import io.drover.hyperv.wsman.WsmanExchange;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.HostLoad;
 import io.drover.hypervisor.HostManagement;
+import io.drover.hypervisor.HostReplicas;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.LiveMigration;
@@ -73,7 +75,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Hyper-V on one host. It creates the parts of the adapter, and passes each call to the one that does the work.
- * Only a {@link Retirement} destroys a registration, because that deletes files which another host may be using.
+ * Only a {@link Retirement} destroys a clustered VM's registration, because that deletes files which another host may be using.
  */
 public final class HypervHypervisor implements Hypervisor, LocalVms {
     private static final Logger LOG = LoggerFactory.getLogger(HypervHypervisor.class);
@@ -101,6 +103,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     private final VmStops stops;
     private final FailoverParts parts;
     private final HypervFailovers failovers;
+    private final HypervReplicas replicas;
 
     private volatile List<SystemFacts> last = List.of();
 
@@ -200,7 +203,9 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.management = new HypervManagement(
                 calls, inventory, connections, definitions, fileServers, failovers, parts, () -> last);
         this.names = new VmGuids(inventory, management::learn);
-        this.statuses = new GuestStatuses(inventory, names, definitions, endings, migration, management, parts);
+        this.replicas = new HypervReplicas(calls, inventory, connections, parts);
+        this.statuses =
+                new GuestStatuses(inventory, names, definitions, endings, migration, management, replicas, parts);
         this.stops = new VmStops(calls, names, execution, endings);
         this.checks = new StartChecks(definitions, diskReach, parts);
         this.starts = new VmStarts(calls, inventory, names, registration, expected, endings, capacity, power, checks);
@@ -432,6 +437,11 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public Optional<HostManagement> management() {
         return Optional.of(management);
+    }
+
+    @Override
+    public Optional<HostReplicas> replicas() {
+        return Optional.of(replicas);
     }
 
     @Override

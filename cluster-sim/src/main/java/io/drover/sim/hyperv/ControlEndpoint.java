@@ -1,12 +1,14 @@
 package io.drover.sim.hyperv;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.storage.Tick;
 import io.drover.sim.hyperv.wire.Listeners;
 import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -44,6 +47,8 @@ final class ControlEndpoint implements AutoCloseable {
             this::roles,
             "/calls",
             this::calls,
+            "/counters",
+            this::counters,
             "/effort",
             this::effort,
             "/states",
@@ -225,6 +230,27 @@ final class ControlEndpoint implements AutoCloseable {
         Map<String, Object> all = new TreeMap<>();
         hosts.hostNames().forEach(name -> all.put(name, new WindowsSetup(hosts.host(name)).vms()));
         return new ObjectMapper().valueToTree(all) + "\n";
+    }
+
+    /** Returns the last tick on the disk of each copy, by the VM's name, as JSON. */
+    private String counters() {
+        ObjectNode all = new ObjectMapper().createObjectNode();
+        synchronized (hosts.site().lock()) {
+            for (EmulatedHost host : hosts.site().hosts()) {
+                host.vms().stream().filter(vm -> !vm.isPlanned()).forEach(vm -> {
+                    ObjectNode copy = all.withArrayProperty(vm.name())
+                            .addObject()
+                            .put("host", host.hostName())
+                            .put("state", vm.state().name());
+                    host.ticksOf(vm).stream()
+                            .max(Comparator.comparing(Tick::at))
+                            .ifPresent(last -> copy.put("boot", last.boot())
+                                    .put("counter", last.counter())
+                                    .put("at", last.at().toString()));
+                });
+            }
+        }
+        return all + "\n";
     }
 
     private String truth() {

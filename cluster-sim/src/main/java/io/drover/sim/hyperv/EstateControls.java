@@ -17,6 +17,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 
@@ -127,6 +128,9 @@ final class EstateControls {
                 .map(word -> ControlQuery.choice("fitting", word, Fitting.values()))
                 .toList();
         Vm vm = host.create(spec, version, fittings);
+        query.number("start")
+                .ifPresent(action -> new WindowsSetup(host)
+                        .change(vm.id(), Optional.of(action), Optional.empty(), Optional.empty()));
         if (!query.flag("recovers").orElse(true)) {
             new OtherHands(host, vm).disableRecovery();
         }
@@ -146,6 +150,10 @@ final class EstateControls {
     private void copy(ControlQuery query) {
         OtherHands.Copy kind = ControlQuery.choice("copy", query.text("as"), OtherHands.Copy.values());
         String folder = query.find("folder").orElse("D:\\" + query.text("as") + "\\" + query.text("vm"));
+        if (query.find("seconds").isPresent()) {
+            Found found = find(query);
+            new EmulatedReplication(found.host(), found.vm()).setInterval(query.seconds());
+        }
         hands(query).copyTo(hosts.host(query.text("to")), kind, folder);
     }
 

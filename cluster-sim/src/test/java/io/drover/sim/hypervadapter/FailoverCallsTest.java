@@ -72,7 +72,8 @@ class FailoverCallsTest {
                 EmulatedShares.of(site.hosts, "HV2"),
                 new KnownRegistrations(Optional.empty(), site.hosts::now),
                 vm -> Rehearsed.NEVER,
-                site.hosts::now);
+                site.hosts::now,
+                Optional.empty());
         return Emulated.adapter(calls, "HV2", parts);
     }
 

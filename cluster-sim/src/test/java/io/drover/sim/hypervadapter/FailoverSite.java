@@ -108,7 +108,8 @@ final class FailoverSite implements AutoCloseable {
                     files.apply(EmulatedShares.of(hosts, host)),
                     new KnownRegistrations(Optional.of(data), FailoverSite.this::now),
                     vm -> rehearsed,
-                    FailoverSite.this::now);
+                    FailoverSite.this::now,
+                    Optional.empty());
             HypervHypervisor adapter =
                     Emulated.adapter(calls.apply(WsmanSession.of(Emulated.settings(hosts, host))), host, parts);
             adapters.add(adapter);

@@ -71,7 +71,8 @@ final class RehearsalStage implements AutoCloseable {
                     shares.apply(EmulatedShares.of(hosts, host)),
                     new KnownRegistrations(Optional.empty(), hosts::now),
                     kept::of,
-                    hosts::now);
+                    hosts::now,
+                    Optional.empty());
             HostRehearsals agent = new HostRehearsals(
                     host,
                     Emulated.config(hosts, host, folder),

@@ -73,7 +73,8 @@ final class SelfTestStage implements LocalMachine, AutoCloseable {
                 () -> {
                     onTick.run();
                     return hosts.now();
-                });
+                },
+                Optional.empty());
     }
 
     @CanIgnoreReturnValue

@@ -201,7 +201,39 @@ public enum Assumption {
     REPLICA_PROMOTED(
             Coverage.REPLICA,
             "A replica has its primary's GUID, and reports state 5 or 6 after a failover.",
-            "Drover may start the outdated primary after a failover to its replica.");
+            "Drover may start the outdated primary after a failover to its replica."),
+    REPLICA_FAILOVER(
+            Coverage.REPLICA,
+            "A replica whose primary is off stays in state 3. InitiateFailover takes its latest recovery point, and it can then run without a commit.",
+            "The failover is refused or fails. Use Start-VMFailover."),
+    REPLICA_JOBS(
+            Coverage.REPLICA,
+            "A failover and the creation of a test copy are jobs that Msvm_AffectedJobElement links to the replica.",
+            "Drover may repeat a request, or try to start the VM too early."),
+    REPLICA_DATA_AGE(
+            Coverage.REPLICA,
+            "If two copies arrive about one interval apart, the second has all that was written before the first arrived.",
+            "A failover loses more data than its preview says."),
+    REPLICA_START_ACTION(
+            Coverage.REPLICA,
+            "The automatic start action can be set on each copy, and replication does not change it.",
+            "Hyper-V may start the old copy of a prepared VM when its host boots."),
+    REPLICA_EXTENDED(
+            Coverage.REPLICA,
+            "Extended replication shows as mode 4, or as a second relationship that is not disabled.",
+            "Drover does not refuse such a replica."),
+    REPLICA_TEST_COPY(
+            Coverage.REPLICA,
+            "A replica has at most one test copy. That has mode 3, a GUID and InstallDate of its own, and a link in Msvm_ReplicaSystemDependency.",
+            "A test fails, or leaves its copy behind. Remove it with Stop-VMFailover."),
+    REPLICA_TEST_ISOLATED(
+            Coverage.REPLICA,
+            "A test copy is created off, and has no network once its connections are disabled.",
+            "The test copy appears on the network beside the running VM."),
+    REPLICA_TEST_REMOVAL(
+            Coverage.REPLICA,
+            "DestroySystem removes a test copy with its own disks, and leaves the replica intact.",
+            "A test leaves files behind, or the replica needs a resynchronization.");
 
     /** Whether one host can test an assumption. */
     public enum Coverage {

@@ -15,13 +15,15 @@ import java.util.function.Function;
  * What failovers need besides the host.
  *
  * @param rehearsed what is known of this host with a VM's share
+ * @param dataFolder the agent's own folder; empty to remember nothing
  */
 public record FailoverParts(
         Mounts mounts,
         ShareFiles files,
         KnownRegistrations known,
         Function<VmSpec, Rehearsed> rehearsed,
-        InstantSource clock) {
+        InstantSource clock,
+        Optional<Path> dataFolder) {
     private static final int TAG_LENGTH = 6;
 
     /**
@@ -33,7 +35,7 @@ public record FailoverParts(
         InstantSource clock = InstantSource.system();
         KnownRegistrations known =
                 new KnownRegistrations(dataFolder.map(folder -> folder.resolve("registrations")), clock);
-        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.NEVER, clock);
+        return new FailoverParts(mounts, new MountedShares(mounts), known, vm -> Rehearsed.NEVER, clock, dataFolder);
     }
 
     /** Returns the file operations on these shares, with random folder names. */
@@ -43,6 +45,6 @@ public record FailoverParts(
     }
 
     public FailoverParts with(Function<VmSpec, Rehearsed> results) {
-        return new FailoverParts(mounts, files, known, results, clock);
+        return new FailoverParts(mounts, files, known, results, clock, dataFolder);
     }
 }

@@ -174,15 +174,38 @@ public final class Connections {
                 .filter(each -> isLoose(each, known))
                 .map(each -> substitute(each, known)
                         .map(found -> MoveSettings.connection(each.requiredText("InstanceID"), found.path(".")))
-                        .orElseGet(() -> InstanceText.of(CONNECTION)
-                                .uint16("EnabledState", DISCONNECTED)
-                                .string("InstanceID", each.requiredText("InstanceID"))
-                                .build()))
+                        .orElseGet(() -> disconnection(each)))
                 .toList();
         if (!changes.isEmpty()) {
             calls.modifyResources("cannot change the switches of a checkpoint of VM '" + vm + "'", changes, STEP);
         }
         return !changes.isEmpty();
+    }
+
+    /** Disconnects all adapters of a VM, and reads them back. A connection that names no switch may still get one from a pool. */
+    public void disconnectAll(VmId vm, String guid) {
+        String what = "cannot disconnect VM '" + vm + "' from its networks";
+        List<InstanceText> changes =
+                enabled(guid).stream().map(Connections::disconnection).toList();
+        if (!changes.isEmpty()) {
+            calls.modifyResources(what, changes, STEP);
+            if (!enabled(guid).isEmpty()) {
+                throw ErrorCodes.exception(what, HypervProblem.NOT_KEPT, "");
+            }
+        }
+    }
+
+    private List<CimInstance> enabled(String guid) {
+        return calls.settings(CONNECTION, guid).stream()
+                .filter(each -> each.uint16("EnabledState").orElse(CONNECTED) != DISCONNECTED)
+                .toList();
+    }
+
+    private static InstanceText disconnection(CimInstance connection) {
+        return InstanceText.of(CONNECTION)
+                .uint16("EnabledState", DISCONNECTED)
+                .string("InstanceID", connection.requiredText("InstanceID"))
+                .build();
     }
 
     private static boolean isLoose(CimInstance connection, Map<String, CimReference> known) {

@@ -1,13 +1,41 @@
 package io.drover.hyperv.guests;
 
+import io.drover.hyperv.wsman.CimInstance;
+import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimProperties;
+import io.drover.hyperv.wsman.CimQuery;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.ReplicationState;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Interprets the numbers in which Hyper-V reports replication. */
 public final class ReplicationCodes {
+    /** Lists the replicas of replicas. */
+    public static final CimQuery EXTENDED_REPLICAS =
+            CimQuery.of(CimNamespace.VIRTUALIZATION, "SELECT * FROM Msvm_ComputerSystem WHERE ReplicationMode = 4");
+
     private ReplicationCodes() {}
+
+    /** Returns whether a relationship, or its settings, are those for extended replication. */
+    public static boolean isOfExtension(CimInstance row) {
+        return row.text("InstanceID").orElse("").endsWith("\\1");
+    }
+
+    /** Returns the GUIDs of the VMs that send or receive extended replication, given the rows of {@link #EXTENDED_REPLICAS}. */
+    public static Set<String> extended(List<CimInstance> relationships, List<CimInstance> receivers) {
+        return Stream.concat(
+                        relationships.stream()
+                                .filter(row -> isOfExtension(row)
+                                        && row.uint16("ReplicationState").orElse(0) != 0)
+                                .map(row -> Inventory.guidOf(row.requiredText("InstanceID"))),
+                        receivers.stream().map(row -> row.requiredText("Name").toUpperCase(Locale.ROOT)))
+                .collect(Collectors.toSet());
+    }
 
     /** A replica keeps its mode after a failover, and cannot run before one. */
     static ReplicationRole role(CimProperties system, GuestState state) {

@@ -2,6 +2,7 @@ package io.drover.hyperv.management;
 
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.AllSettings;
+import io.drover.hyperv.guests.AutomaticAction;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.ReplicationCodes;
 import io.drover.hyperv.guests.SystemFacts;
@@ -9,6 +10,7 @@ import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimNamespace;
 import io.drover.hyperv.wsman.CimQuery;
+import io.drover.hypervisor.HypervisorException;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.StartAction;
@@ -53,6 +55,8 @@ final class ReplicationReader {
     private record Answers(
             Map<String, CimInstance> relationships,
             Map<String, CimInstance> settings,
+            Set<String> extended,
+            Map<String, Integer> startActions,
             boolean isReplicaServer,
             Optional<Instant> now) {}
 
@@ -62,7 +66,8 @@ final class ReplicationReader {
     }
 
     /** Returns the replicated VMs and replicas by GUID. An error makes their state unknown, and is not thrown. */
-    Map<String, Replication> read(List<SystemFacts> systems, AllSettings vms, Map<String, Set<String>> switches) {
+    Map<String, Replication> read(
+            List<SystemFacts> systems, AllSettings vms, Map<String, Set<String>> switches, Set<String> clusterRoles) {
         List<SystemFacts> replicated = systems.stream()
                 .filter(system -> system.replicationRole() != ReplicationRole.NONE
                         && system.replicationRole() != ReplicationRole.TEST)
@@ -77,7 +82,7 @@ final class ReplicationReader {
             answers.flatMap(host -> attempt(
                             () -> describe(system, host, vms.disksById(guid), switches.getOrDefault(guid, Set.of()))))
                     .orElseGet(() -> Optional.of(Replication.unknown(system.replicationRole())))
-                    .ifPresent(copy -> found.put(guid, copy));
+                    .ifPresent(copy -> found.put(guid, copy.withIsClusterRole(clusterRoles.contains(guid))));
         }
         return found;
     }
@@ -85,28 +90,30 @@ final class ReplicationReader {
     private static <T> Optional<T> attempt(Supplier<T> read) {
         try {
             return Optional.of(read.get());
-        } catch (CimException e) {
+        } catch (CimException | HypervisorException e) {
             LOG.debug("cannot read the state of Hyper-V Replica: {}", e.getMessage());
             return Optional.empty();
         }
     }
 
     private Answers query() {
+        List<CimInstance> relationships = calls.listOrThrow(RELATIONSHIPS);
         return new Answers(
-                byVm(RELATIONSHIPS),
-                byVm(SETTINGS),
+                byVm(relationships),
+                byVm(calls.listOrThrow(SETTINGS)),
+                ReplicationCodes.extended(relationships, calls.listOrThrow(ReplicationCodes.EXTENDED_REPLICAS)),
+                attempt(() -> AutomaticAction.START.ofAll(calls)).orElse(Map.of()),
                 calls.listOrThrow(SERVICE).stream()
                         .anyMatch(row -> row.bool("RecoveryServerEnabled").orElse(false)),
                 calls.listOrThrow(CLOCK).stream().findFirst().flatMap(row -> row.instant("LocalDateTime")));
     }
 
-    /** Leaves out extended replication, whose IDs end in 1. */
-    private Map<String, CimInstance> byVm(CimQuery query) {
+    /** Leaves out extended replication. */
+    private static Map<String, CimInstance> byVm(List<CimInstance> all) {
         Map<String, CimInstance> rows = new HashMap<>();
-        for (CimInstance row : calls.listOrThrow(query)) {
-            String id = row.text("InstanceID").orElse("");
-            if (!id.endsWith("\\1")) {
-                rows.put(Inventory.guidOf(id), row);
+        for (CimInstance row : all) {
+            if (!ReplicationCodes.isOfExtension(row)) {
+                rows.put(Inventory.guidOf(row.text("InstanceID").orElse("")), row);
             }
         }
         return rows;
@@ -130,22 +137,32 @@ final class ReplicationReader {
                 .filter(disk -> !excluded.contains(disk))
                 .map(disk -> diskSizes.get(disk).orElse(0L))
                 .toList();
+        Optional<Duration> age = host.now().flatMap(now -> age(relationship, now));
         return Optional.of(new Replication(
                 role,
                 ReplicationCodes.state(relationship),
                 settings.text(role.isReplica() ? "PrimaryConnectionPoint" : "RecoveryConnectionPoint")
                         .orElse(""),
                 Duration.ofSeconds(settings.uint16("ReplicationInterval").orElse(0)),
-                host.now().flatMap(now -> age(relationship, now)),
+                age,
                 excluded,
                 sizes.contains(0L) ? List.of() : sizes,
                 List.copyOf(switches),
                 host.isReplicaServer(),
-                StartAction.UNKNOWN,
+                startAction(host.startActions().getOrDefault(system.guid(), 0)),
+                host.extended().contains(system.guid()),
                 false,
-                false,
-                Optional.empty(),
+                age.flatMap(known -> relationship.instant("LastReplicationTime")),
                 Optional.empty()));
+    }
+
+    private static StartAction startAction(int value) {
+        return switch (value) {
+            case AutomaticAction.NOTHING -> StartAction.NOTHING;
+            case 3 -> StartAction.START_IF_RUNNING;
+            case 4 -> StartAction.START;
+            default -> StartAction.UNKNOWN;
+        };
     }
 
     private static Optional<Duration> age(CimInstance relationship, Instant now) {

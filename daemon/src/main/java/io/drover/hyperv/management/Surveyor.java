@@ -97,7 +97,9 @@ public final class Surveyor {
                 .collect(Collectors.toSet());
         return new Survey(
                 vms,
-                host.abilities().withUnread(unread).withReplications(replication.read(systems, settings, switches)));
+                host.abilities()
+                        .withUnread(unread)
+                        .withReplications(replication.read(systems, settings, switches, roles.keySet())));
     }
 
     /** Returns whether each TPM and device of a VM has come out as a need, and no disk's parent is hidden. */

@@ -69,7 +69,8 @@ final class ScratchWork implements AutoCloseable {
                 shared.files(),
                 new KnownRegistrations(Optional.empty(), shared.clock()),
                 vm -> Rehearsed.CHECKPOINTS,
-                shared.clock());
+                shared.clock(),
+                Optional.empty());
         this.adapter = HypervHypervisor.of(config, parts, wire);
         this.management = adapter.management().orElseThrow();
         this.clearing = clearing;

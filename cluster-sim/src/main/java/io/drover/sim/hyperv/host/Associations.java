@@ -25,6 +25,7 @@ final class Associations {
         sources.put("Msvm_VirtualSystemMigrationServiceSettingDataComponent", this::networksOfSettings);
         sources.put("Msvm_SnapshotOfVirtualSystem", this::checkpointsOfVms);
         sources.put("Msvm_AffectedJobElement", this::affected);
+        sources.put("Msvm_ReplicaSystemDependency", this::testCopies);
         sources.put("Msvm_HostedDependency", this::hosted);
         sources.put("Msvm_SystemDevice", this::devices);
         sources.put("Msvm_ElementSettingData", this::settingsOfServices);
@@ -43,6 +44,13 @@ final class Associations {
                 .flatMap(vm -> vm.checkpoints.stream()
                         .map(each -> dependency(
                                 type, HostMethods.ref(host, vm), each.settings().ref())))
+                .toList();
+    }
+
+    private List<CimObject> testCopies(SchemaClass type) {
+        return host.listed().stream()
+                .flatMap(copy -> host.vm(copy.replication.testOf).stream()
+                        .map(replica -> dependency(type, HostMethods.ref(host, replica), HostMethods.ref(host, copy))))
                 .toList();
     }
 

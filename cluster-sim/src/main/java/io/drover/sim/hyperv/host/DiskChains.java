@@ -4,6 +4,7 @@ import io.drover.sim.hyperv.storage.Tick;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Virtual disks as files: a line that identifies the contents and names the parent, and then a guest's ticks. A write
@@ -125,6 +126,15 @@ final class DiskChains {
     private String contents(String disk) {
         String text = host.storage().read(host.file(disk)).orElse("");
         return text.startsWith(HEAD) ? text.substring(text.indexOf('\n') + 1) : text;
+    }
+
+    /** Replaces the contents of a disk. */
+    void replaceTicks(String disk, List<Tick> ticks) {
+        label(disk)
+                .ifPresent(label -> host.storage()
+                        .overwrite(
+                                host.file(disk),
+                                label.line() + ticks.stream().map(Tick::line).collect(Collectors.joining())));
     }
 
     List<Tick> ticks(String disk) {

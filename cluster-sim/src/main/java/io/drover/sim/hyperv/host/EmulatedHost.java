@@ -300,13 +300,20 @@ public final class EmulatedHost implements Repository, Methods {
         if (disks.open(vm)) {
             vm.diskPaths().forEach(each -> chains.change(each, Optional.empty()));
         }
-        List<Tick> found = vm.diskPaths().stream()
-                .limit(1)
-                .flatMap(disk -> chains.chain(disk).stream())
-                .flatMap(link -> chains.ticks(link).stream())
-                .toList();
+        List<Tick> found = ticksOf(vm);
         ledger().started(this, vm, found);
         return found;
+    }
+
+    /** Returns the ticks on the disk of this host's copy of a VM, in no particular order. */
+    public List<Tick> ticksOf(Vm vm) {
+        synchronized (site.lock()) {
+            return vm.diskPaths().stream()
+                    .limit(1)
+                    .flatMap(disk -> chains.chain(disk).stream())
+                    .flatMap(link -> chains.ticks(link).stream())
+                    .toList();
+        }
     }
 
     /** Boots a guest from its disk. */
@@ -392,6 +399,7 @@ public final class EmulatedHost implements Repository, Methods {
             for (Vm vm : vms.values()) {
                 if (vm.state.isInMemory()) {
                     vm.replication.crash();
+                    vm.wasRunning = true;
                 }
                 boolean isSaved = vm.state == EnabledState.SAVED;
                 vm.guest = isSaved ? vm.guest : Optional.empty();
@@ -406,7 +414,7 @@ public final class EmulatedHost implements Repository, Methods {
         }
     }
 
-    /** Restores power. VMs stay registered, but files that another host has open are inaccessible. */
+    /** Restores power, and applies the automatic start actions. VMs stay registered, but files that another host has open are inaccessible. */
     public void powerOn() {
         synchronized (site.lock()) {
             isUp = true;
@@ -415,6 +423,12 @@ public final class EmulatedHost implements Repository, Methods {
             isServiceStopped = false;
             restartService();
             follow();
+            for (Vm vm : vms.values()) {
+                if (vm.startsWithHost() && !vm.isPlanned && !vm.state.isInMemory()) {
+                    var unused = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
+                }
+                vm.wasRunning = false;
+            }
         }
     }
 

@@ -1,11 +1,13 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.storage.Tick;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
 /**
- * Hyper-V Replica for one copy of a VM. Only states and times are replicated, and no data. Methods throw {@link
+ * Hyper-V Replica for one copy of a VM. The guest's ticks are the data. Methods throw {@link
  * IllegalArgumentException} where Hyper-V refuses. Thread-safe.
  */
 public final class EmulatedReplication {
@@ -20,7 +22,11 @@ public final class EmulatedReplication {
         /** Ends a primary's stall or error, includes all its disks, and sends a copy. */
         RESUME,
         /** Takes the last disk out of the replication. */
-        EXCLUDE_DISK
+        EXCLUDE_DISK,
+        /** Has a replica report extended replication. No third copy is made. */
+        EXTEND,
+        /** Connects a replica, and its later test copies, to the host's first switch. */
+        CONNECT
     }
 
     private final EmulatedHost host;
@@ -34,8 +40,10 @@ public final class EmulatedReplication {
     /** Makes this copy the primary of another, with the initial replication complete. */
     void enable(EmulatedHost target, Vm replica) {
         target.isReplicaServer = true;
+        Duration interval = vm.replication.interval;
         for (Vm copy : List.of(vm, replica)) {
             copy.replication = new Relationship();
+            copy.replication.interval = interval;
             copy.replication.state = Relationship.REPLICATING;
             copy.replication.primaryHost = host.hostName();
             copy.replication.replicaHost = target.hostName();
@@ -45,19 +53,40 @@ public final class EmulatedReplication {
         }
         vm.replication.mode = Relationship.PRIMARY;
         replica.replication.mode = Relationship.REPLICA;
-        new EmulatedReplication(target, replica).receiveLater(replica.replication);
+        // An old primary is overwritten on purpose, so its unsent writes no longer count.
+        host.ledger().forget(replica);
+        host.ledger().own(target, replica);
+        EmulatedReplication receiver = new EmulatedReplication(target, replica);
+        copyTicks(receiver, host.now());
+        receiver.receiveLater(replica.replication);
+    }
+
+    /** Sets the time between copies, before replication is enabled. */
+    public void setInterval(Duration interval) {
+        synchronized (host.site().lock()) {
+            require(interval.toSeconds() >= 1 && interval.toSeconds() <= 900, "needs an interval of 1 to 900 seconds");
+            vm.replication.interval = interval;
+        }
+    }
+
+    private void copyTicks(EmulatedReplication receiver, Instant until) {
+        List<Tick> sent = host.ticksOf(vm).stream()
+                .filter(tick -> !tick.at().isAfter(until))
+                .toList();
+        receiver.vm.diskPaths().stream().findFirst().ifPresent(disk -> receiver.host.chains.replaceTicks(disk, sent));
     }
 
     private void receiveLater(Relationship own) {
-        host.timeline().after(INTERVAL, () -> {
+        host.timeline().after(own.interval, () -> {
             if (own.equals(vm.replication) && host.vm(vm.id()).isPresent()) {
-                peer(Relationship.PRIMARY).filter(unused -> host.isUp()).ifPresent(primary -> primary.sendTo(own));
+                peer(Relationship.PRIMARY).filter(unused -> host.isUp()).ifPresent(primary -> primary.sendTo(this));
                 receiveLater(own);
             }
         });
     }
 
-    private void sendTo(Relationship replica) {
+    private void sendTo(EmulatedReplication receiver) {
+        Relationship replica = receiver.vm.replication;
         Relationship own = vm.replication;
         if (replica.isFailedOver()) {
             own.state = Relationship.CRITICAL;
@@ -67,6 +96,8 @@ public final class EmulatedReplication {
                 && vm.state.isInMemory()) {
             own.lastArrival = host.now();
             replica.lastArrival = own.lastArrival;
+            // Sending takes time, so the data is older than its arrival.
+            copyTicks(receiver, host.now().minus(own.interval.dividedBy(5)));
         }
     }
 
@@ -94,6 +125,18 @@ public final class EmulatedReplication {
                     replicateTo(
                             peer(Relationship.REPLICA).filter(other -> other.vm.replication.refusesStart()),
                             "standby replica");
+                }
+                case EXTEND -> {
+                    require(own.mode == Relationship.REPLICA, "is not a replica");
+                    own.isExtended = true;
+                }
+                case CONNECT -> {
+                    require(
+                            own.mode == Relationship.REPLICA && own.testSwitch.isEmpty(),
+                            "is not a disconnected replica");
+                    own.testSwitch = host.shape().switches().get(0);
+                    host.forms.addAdapter(vm, own.testSwitch);
+                    host.save(vm);
                 }
                 case EXCLUDE_DISK -> {
                     require(!own.includedDisks.isEmpty(), "has no replicated disk");

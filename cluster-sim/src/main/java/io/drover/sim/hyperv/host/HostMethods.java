@@ -33,6 +33,7 @@ final class HostMethods {
         new PowerMethods(host).addTo(this);
         new ManagementMethods(host).addTo(this);
         new RemovalMethods(host).addTo(this);
+        new ReplicationMethods(host).addTo(this);
         new ReferencePointMethods(host).addTo(this);
         new SystemParts(host).addTo(this);
         host.merging.addTo(this);

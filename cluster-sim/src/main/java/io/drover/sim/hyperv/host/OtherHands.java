@@ -131,7 +131,7 @@ public final class OtherHands {
         }
     }
 
-    /** Registers a copy that is off on a host, with its files in a folder. Its disks are empty. */
+    /** Registers a copy that is off on a host, with its files in a folder. Only a replica gets the VM's data. */
     @CanIgnoreReturnValue
     public Vm copyTo(EmulatedHost target, Copy kind, String folder) {
         synchronized (host.site().lock()) {
@@ -139,9 +139,20 @@ public final class OtherHands {
             require(isTest || target.vm(vm.id()).isEmpty(), "is on " + target.hostName() + " already");
             String id = isTest ? VmForms.newGuid() : vm.id();
             String name = isTest ? vm.name() + " - Test" : vm.name();
-            Vm copy = target.create(new VmTemplate(id, name, vm.memory(), (int) vm.processors(), folder, "", true));
+            Vm copy = target.create(new VmTemplate(
+                    id,
+                    name,
+                    vm.memory(),
+                    (int) vm.processors(),
+                    folder,
+                    isTest ? vm.replication.testSwitch : "",
+                    true));
+            copy.settings.with("AutomaticStartupAction", vm.settings.number("AutomaticStartupAction"));
+            copy.isDefinedByCaller = isTest;
+            target.save(copy);
             if (isTest) {
                 copy.replication.mode = Relationship.TEST_REPLICA;
+                copy.replication.testOf = vm.id();
             } else if (kind == Copy.REPLICA) {
                 new EmulatedReplication(host, vm).enable(target, copy);
             }

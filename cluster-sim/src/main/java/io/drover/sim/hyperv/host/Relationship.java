@@ -1,7 +1,9 @@
 package io.drover.sim.hyperv.host;
 
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 
 /** What one copy of a VM knows about its replication, in WMI's numbers. Not thread-safe. */
 final class Relationship {
@@ -21,8 +23,19 @@ final class Relationship {
     String replicaHost = "";
     Instant lastArrival = VmObjects.NEVER;
     boolean isStalled;
+    boolean isExtended;
+    Duration interval = EmulatedReplication.INTERVAL;
 
-    /** How often the primary had booted at the failover. Real disks would have carried this count over. */
+    /** The ID of the replica of which this is a test copy; empty for other VMs. */
+    String testOf = "";
+
+    /** The switch that a replica's test copies are connected to; empty for none. */
+    String testSwitch = "";
+
+    /** The last failover or test that a caller has begun. */
+    Optional<Job> job = Optional.empty();
+
+    /** How often the primary had booted at the failover. The last copy may be older than its last boot. */
     long primaryBoots;
 
     /** The InstanceIDs of the replicated disks. A disk that is added later is not among them. */
@@ -33,7 +46,18 @@ final class Relationship {
     }
 
     boolean refusesStart() {
-        return mode == REPLICA && !isFailedOver();
+        return mode == REPLICA && (!isFailedOver() || isChanging());
+    }
+
+    boolean isChanging() {
+        return job.filter(last -> !last.isOver()).isPresent();
+    }
+
+    /** Returns the second relationship, which is disabled unless replication is extended. */
+    Relationship extension() {
+        Relationship second = new Relationship();
+        second.state = isExtended ? REPLICATING : 0;
+        return second;
     }
 
     /** Returns 0 for not applicable, 1 for OK and 3 for critical. */

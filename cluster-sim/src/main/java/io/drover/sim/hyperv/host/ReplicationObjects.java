@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.function.Function;
 import java.util.stream.Stream;
 
-/** The WMI objects of Hyper-V Replica. Each VM also has them for extended replication, which is always disabled. */
+/** The WMI objects of Hyper-V Replica. Each VM also has them for extended replication. */
 record ReplicationObjects(EmulatedHost host) {
     void addTo(Map<String, Function<SchemaClass, List<CimObject>>> sources) {
         sources.put(
@@ -21,7 +21,7 @@ record ReplicationObjects(EmulatedHost host) {
                 type -> objects(each -> new CimObject(type)
                         .with("PrimaryConnectionPoint", each.primaryHost)
                         .with("RecoveryConnectionPoint", each.replicaHost)
-                        .with("ReplicationInterval", EmulatedReplication.INTERVAL.toSeconds())
+                        .with("ReplicationInterval", each.interval.toSeconds())
                         .with("IncludedDisks", each.includedDisks)));
         sources.put(
                 "Msvm_ReplicationServiceSettingData",
@@ -35,7 +35,7 @@ record ReplicationObjects(EmulatedHost host) {
                 .filter(vm -> !vm.isPlanned)
                 .flatMap(vm -> Stream.of(
                         form.apply(vm.replication).with("InstanceID", "Microsoft:" + vm.id() + "\\HVR\\0"),
-                        form.apply(new Relationship()).with("InstanceID", "Microsoft:" + vm.id() + "\\HVR\\1")))
+                        form.apply(vm.replication.extension()).with("InstanceID", "Microsoft:" + vm.id() + "\\HVR\\1")))
                 .toList();
     }
 }

@@ -46,6 +46,8 @@ final class ServiceObjects {
         sources.put(
                 ReferencePointMethods.POINT + "Service",
                 type -> List.of(service(type, "vsrefptsvc", "Hyper-V Virtual System Reference Point Service")));
+        sources.put(
+                ReplicationMethods.SERVICE, type -> List.of(service(type, "replicasvc", "Hyper-V Replica Service")));
         sources.put("Msvm_NumaNode", this::numaNodes);
         sources.put("Msvm_Memory", this::memories);
         sources.put("Msvm_Processor", this::processors);

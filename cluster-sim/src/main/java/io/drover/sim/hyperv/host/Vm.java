@@ -38,7 +38,7 @@ public final class Vm {
     /** What all registrations with the same data share. A restored copy has the VM's ID, but not this. */
     String lineage = VmForms.newGuid();
 
-    /** Whether DefineSystem has made it, so that its removal is no loss. */
+    /** Whether DefineSystem or a test failover has made it, so that its removal is no loss. */
     boolean isDefinedByCaller;
 
     boolean hasOutlivedRemoval;
@@ -82,6 +82,10 @@ public final class Vm {
 
     boolean isShuttingDown;
     boolean isLocked;
+
+    /** Whether it was in memory when its host lost power. */
+    boolean wasRunning;
+
     long processId;
     /** The processor features the guest saw when it started. */
     long features;
@@ -186,6 +190,12 @@ public final class Vm {
         return checkpoints.stream()
                 .filter(each -> !importedFrom.isEmpty() && !checkpointFolders.containsKey(each.id()))
                 .toList();
+    }
+
+    /** Returns whether its automatic start action applies: 3 starts it if it was running, and 4 always. */
+    boolean startsWithHost() {
+        long action = settings.number("AutomaticStartupAction");
+        return action == 4 || (action == 3 && wasRunning);
     }
 
     boolean hasTpm() {

@@ -211,7 +211,7 @@ final class VmForms {
                 .with("VirtualSystemIdentifiers", List.of("{" + newGuid() + "}"));
     }
 
-    private void addAdapter(Vm vm, String switchName) {
+    void addAdapter(Vm vm, String switchName) {
         String part = newGuid();
         CimObject adapter = resource(
                         "Msvm_SyntheticEthernetPortSettingData",

@@ -1,0 +1,61 @@
+package io.drover.sim.hyperv.host;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Fails over to replicas, and makes test copies of them. Only the latest recovery point exists. */
+record ReplicationMethods(EmulatedHost host) {
+    static final String SERVICE = "Msvm_ReplicationService";
+
+    private static final int JOB_FAILOVER = 97;
+    private static final int JOB_TEST = 102;
+    private static final Duration LENGTH = Duration.ofSeconds(2);
+
+    void addTo(HostMethods methods) {
+        methods.add(SERVICE, "InitiateFailover", (target, inputs) -> onStandby(inputs, this::failOver));
+        methods.add(SERVICE, "TestReplicaSystem", (target, inputs) -> onStandby(inputs, this::test));
+    }
+
+    /** A replica has one test copy at most. It is not known to fail over while it has one. */
+    private Map<String, Object> onStandby(Map<String, Object> inputs, Function<Vm, Job> begin) {
+        Optional<Vm> found = HostMethods.vmOf(host, inputs.get("ComputerSystem"));
+        if (found.isEmpty() || inputs.containsKey("SnapshotSettingData")) {
+            return MethodResult.of(ReturnCode.INVALID_PARAMETER);
+        }
+        Vm vm = found.get();
+        Relationship own = vm.replication;
+        if (own.mode != Relationship.REPLICA
+                || own.state != Relationship.REPLICATING
+                || own.isChanging()
+                || host.vms().stream().anyMatch(other -> other.replication.testOf.equals(vm.id()))) {
+            return MethodResult.of(ReturnCode.INVALID_STATE);
+        }
+        Job job = begin.apply(vm);
+        own.job = Optional.of(job);
+        return MethodResult.started(job);
+    }
+
+    /** The state changes at once. The primary is not asked, as in a partition, so that a caller's mistake shows as a split brain. */
+    private Job failOver(Vm vm) {
+        new EmulatedReplication(host, vm).perform(EmulatedReplication.Action.FAILOVER);
+        Job job = run(JOB_FAILOVER, vm, unused -> {});
+        job.undo = () -> vm.replication.state = Relationship.REPLICATING;
+        return job;
+    }
+
+    private Job test(Vm vm) {
+        return run(JOB_TEST, vm, job -> {
+            String folder = vm.settings.text("ConfigurationDataRoot") + "\\" + job.id;
+            job.created.add(
+                    HostMethods.ref(host, new OtherHands(host, vm).copyTo(host, OtherHands.Copy.TEST_REPLICA, folder)));
+        });
+    }
+
+    private Job run(int type, Vm vm, Consumer<Job> work) {
+        return host.jobs.run("Msvm_ConcreteJob", type, LENGTH, List.of(HostMethods.ref(host, vm)), work);
+    }
+}

@@ -1,0 +1,114 @@
+package io.drover.hyperv.replica;
+
+import io.drover.hyperv.calls.HostCalls;
+import io.drover.hyperv.failover.FailoverParts;
+import io.drover.hyperv.guests.AutomaticAction;
+import io.drover.hyperv.guests.Connections;
+import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.wsman.CimException;
+import io.drover.hypervisor.Announcer;
+import io.drover.hypervisor.HostReplicas;
+import io.drover.hypervisor.HypervisorException;
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Hyper-V Replica on one host. Blocks; thread-safe. */
+public final class HypervReplicas implements HostReplicas {
+    private static final Logger LOG = LoggerFactory.getLogger(HypervReplicas.class);
+    private static final String WHAT = "cannot fail over to the replica";
+
+    private final HostCalls calls;
+    private final ReplicationService service;
+    private final ReplicaTestCopies tests;
+
+    /** The replicas whose failover this process was asked for, and has not seen end. */
+    private final Set<String> ordered = ConcurrentHashMap.newKeySet();
+
+    /** The promoted replicas whose failover has ended, so that polls need not look for its job. */
+    private final Set<String> completed = ConcurrentHashMap.newKeySet();
+
+    public HypervReplicas(HostCalls calls, Inventory inventory, Connections connections, FailoverParts parts) {
+        this.calls = calls;
+        this.service = new ReplicationService(calls, inventory);
+        this.tests = new ReplicaTestCopies(calls, inventory, connections, service, parts);
+    }
+
+    @Override
+    public void disableAutomaticStart(String guid) {
+        AutomaticAction.START.disable(calls, service.find("cannot change the automatic start action", guid));
+    }
+
+    @Override
+    public void failOver(String guid) {
+        ordered.add(guid);
+        ReplicationState state = service.stateOf(WHAT, guid);
+        if (state == ReplicationState.REPLICATING) {
+            initiate(guid);
+            state = service.stateOf(WHAT, guid);
+        }
+        if (state == ReplicationState.REPLICATING || state == ReplicationState.IN_TRANSITION) {
+            throw new HypervisorException(
+                    Kind.FAILED, WHAT + " yet: Hyper-V has not finished changing its state", "Drover tries again");
+        } else if (state != ReplicationState.FAILED_OVER) {
+            throw ReplicationService.notReady(WHAT, state);
+        }
+    }
+
+    private void initiate(String guid) {
+        completed.remove(guid);
+        try {
+            service.initiateFailover(WHAT, guid);
+        } catch (HypervisorException e) {
+            // The replica may only be busy with its last changes. The next attempt decides by its state.
+            throw e.kind() == Kind.REFUSED || e.kind() == Kind.NO_SUCH_GUEST
+                    ? new HypervisorException(Kind.FAILED, String.valueOf(e.getMessage()), e.remedy(), e)
+                    : e;
+        }
+    }
+
+    /**
+     * Returns the role that a poll is to report. A replica looks promoted as soon as its failover begins, but remains a standby
+     * until that job has succeeded. Calls the host only for a replica that is newly promoted and off.
+     */
+    public ReplicationRole roleOf(SystemFacts system) {
+        String guid = system.guid();
+        if (system.replicationRole() != ReplicationRole.PROMOTED) {
+            completed.remove(guid);
+            return system.replicationRole();
+        }
+        try {
+            if (!system.hasMemory() && !completed.contains(guid) && !hasFailedOver(guid)) {
+                return ReplicationRole.STANDBY;
+            }
+            completed.add(guid);
+            ordered.remove(guid);
+            return ReplicationRole.PROMOTED;
+        } catch (HypervisorException | CimException e) {
+            LOG.debug("cannot tell whether the failover of {} has ended: {}", system.vm(), e.getMessage());
+            // A person's failover must not stay hidden, or Drover could start the old primary.
+            return ordered.contains(guid) ? ReplicationRole.STANDBY : ReplicationRole.PROMOTED;
+        }
+    }
+
+    /** Reads the role again, because the job may have failed since the poll. */
+    private boolean hasFailedOver(String guid) {
+        return !service.runningJobs(guid).contains(ReplicationService.FAILOVER_JOB)
+                && service.find(WHAT, guid).replicationRole() == ReplicationRole.PROMOTED;
+    }
+
+    @Override
+    public boolean runTestCopy(String guid) {
+        return tests.run(guid);
+    }
+
+    @Override
+    public void removeTestCopies(Announcer acts) {
+        tests.remove(acts);
+    }
+}
