@@ -34,6 +34,7 @@ timeline:
   - {at: 320s, clearQuarantine: {node: node5}, clearFaults: {node: node5}, dismissMissedUpdate: {node: node5}, forceQuorum: {}}
   - {at: 330s, removeNode: {node: node5, force: true}}
   - {at: 335s, keep: {vm: web, node: node2}}
+  - {at: 337s, replicaTest: {vms: [web]}, replicaFailover: {node: node2}}
   - {at: 340s, remove: {vm: web}}
 until: 400s
 expect:

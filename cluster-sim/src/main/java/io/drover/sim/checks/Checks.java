@@ -77,6 +77,11 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new QuorumIsSpared(cluster, judgements));
         invariants.add(new UpdatesAreSafe(cluster, executions, judgements));
         invariants.add(new SkipsAreIdle(cluster, judgements));
+        if (cluster.world().replication().isUsed()) {
+            invariants.add(new ReplicaNeedsPowerOff(cluster, judgements));
+            invariants.add(new OneCopyIsStarted(cluster, judgements));
+            invariants.add(new ReplicasStartInOrder(cluster, judgements));
+        }
         for (FileRule rule : FileRule.values()) {
             fileInvariants.put(rule, new FileInvariant(rule, cluster, judgements));
         }
@@ -197,6 +202,16 @@ public final class Checks implements Truth, Ensemble.Observer {
     @Override
     public void cancelsMigration(Work migration, NodeId target) {
         invariants.forEach(each -> each.cancelsMigration(migration, target));
+    }
+
+    @Override
+    public void promotesReplica(VmId vm, NodeId host) {
+        invariants.forEach(each -> each.promotesReplica(vm, host));
+    }
+
+    @Override
+    public void touchesCopy(VmId vm, NodeId host, String call) {
+        invariants.forEach(each -> each.touchesCopy(vm, host, call));
     }
 
     @Override

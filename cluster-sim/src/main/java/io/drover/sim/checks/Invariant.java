@@ -62,6 +62,12 @@ abstract class Invariant {
     /** See {@link Truth#cancelsMigration}. */
     void cancelsMigration(Truth.Work migration, NodeId target) {}
 
+    /** See {@link Truth#promotesReplica}. */
+    void promotesReplica(VmId vm, NodeId host) {}
+
+    /** See {@link Truth#touchesCopy}. */
+    void touchesCopy(VmId vm, NodeId host, String call) {}
+
     /** Called when a transaction is stored. */
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {}
 

@@ -13,7 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/** The availability report counts at most five seconds of any outage as uptime, or ten without a heartbeat. */
+/** The availability report counts at most five seconds of any outage as uptime, or ten if the disks of a guest without a heartbeat hang. */
 final class UptimeIsTrue extends Invariant {
     private static final Duration TOLERANCE = Duration.ofSeconds(5);
 
@@ -25,10 +25,13 @@ final class UptimeIsTrue extends Invariant {
     private final Checks.Availability availability;
     private final Map<VmId, Long> downSince = new TreeMap<>();
     private final List<TrueOutage> outages = new ArrayList<>();
-    private final Set<VmId> withoutHeartbeat = new HashSet<>();
+
+    /** The VMs whose current outage began that way. */
+    private final Set<VmId> hangingUnseen = new HashSet<>();
+
     private long lookedAt;
 
-    private record TrueOutage(VmId vm, long from, long to) {}
+    private record TrueOutage(VmId vm, long from, long to, Duration tolerance) {}
 
     UptimeIsTrue(SimCluster cluster, Checks.Availability availability, Judgements judgements) {
         super("uptime is true", cluster, judgements);
@@ -56,8 +59,9 @@ final class UptimeIsTrue extends Invariant {
                 end(vm, lookedAt);
             } else if (downSince.putIfAbsent(vm, now) == null
                     && cluster.ledger().account(vm).hosts().stream()
-                            .anyMatch(host -> cluster.machine(host).hypervisor().lacksHeartbeat(vm))) {
-                withoutHeartbeat.add(vm);
+                            .map(host -> cluster.machine(host).hypervisor())
+                            .anyMatch(host -> host.lacksHeartbeat(vm) && !host.hasWorkingDisks(vm))) {
+                hangingUnseen.add(vm);
             }
         }
         lookedAt = now;
@@ -66,8 +70,9 @@ final class UptimeIsTrue extends Invariant {
 
     private void end(VmId vm, long at) {
         Long since = downSince.remove(vm);
+        Duration tolerance = hangingUnseen.remove(vm) ? WITHOUT_HEARTBEAT : TOLERANCE;
         if (since != null && at - since > TOLERANCE.toNanos()) {
-            outages.add(new TrueOutage(vm, since, at));
+            outages.add(new TrueOutage(vm, since, at, tolerance));
         }
     }
 
@@ -80,7 +85,7 @@ final class UptimeIsTrue extends Invariant {
     private void compare(TrueOutage outage, Checks.Availability.Report report) {
         judges();
         Duration up = report.uptime(outage.vm, outage.from, outage.to);
-        if (up.compareTo(withoutHeartbeat.contains(outage.vm) ? WITHOUT_HEARTBEAT : TOLERANCE) > 0) {
+        if (up.compareTo(outage.tolerance) > 0) {
             broken(outage.vm + " was down from " + Journal.seconds(outage.from) + " to " + Journal.seconds(outage.to)
                     + ", and the availability report counts " + up.toMillis() + " ms of that as uptime");
         }

@@ -73,7 +73,7 @@ final class Acts {
         return of(trouble, chance.node(), at);
     }
 
-    private List<Scenario.Moment> of(Trouble trouble, NodeId node, long at) {
+    List<Scenario.Moment> of(Trouble trouble, NodeId node, long at) {
         return switch (trouble) {
             case POWER -> chance.pair(at, new Act.Power(node, false), new Act.Power(node, true));
             case NETWORK -> chance.pair(at, new Act.Network(node, false), new Act.Network(node, true));
@@ -336,7 +336,7 @@ final class Acts {
 
     /** Triggers one to three troubles just after an event that they could disturb. */
     private Act ambush() {
-        // The other points occur only in rolling updates.
+        // The other points occur only in rolling updates and with replicas.
         Act.Point[] points =
                 EnumSet.range(Act.Point.FENCING, Act.Point.EXECUTES).toArray(Act.Point[]::new);
         List<Scenario.Moment> then = new ArrayList<>();

@@ -64,7 +64,10 @@ final class HistoryGenerator {
      * @param newClusters the share of histories that begin as a new Hyper-V cluster does, 0 to 1
      */
     static Scenario of(long seed, OptionalInt count, Profile profile, double newClusters) {
-        return new HistoryGenerator(seed, profile).history(count, newClusters);
+        HistoryGenerator generator = new HistoryGenerator(seed, profile);
+        return profile == Profile.REPLICAS
+                ? generator.withReplicas(count, newClusters)
+                : generator.history(count, newClusters);
     }
 
     /**
@@ -180,6 +183,24 @@ final class HistoryGenerator {
                 faultRates(on),
                 moments,
                 end + dice.between(0, 60) * SECOND);
+    }
+
+    private Scenario withReplicas(OptionalInt count, double newClusters) {
+        Set<Trouble> on = switchedOn();
+        ClusterPlan varied = ReplicaClusters.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
+        ClusterPlan plan = dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied;
+        plan.nodes().forEach(node -> nodes.add(node.id()));
+        plan.vms().forEach(vm -> vms.add(vm.spec()));
+        Chance chance = new Chance(dice.of("acts"), nodes, vms);
+        List<Scenario.Moment> moments = new ArrayList<>();
+        long end = new ReplicaTroubles(chance, plan, moments).generate();
+        List<Trouble> momentary =
+                on.stream().filter(HistoryGenerator::isMomentary).toList();
+        for (int left = momentary.isEmpty() ? 0 : dice.below(4); left > 0; left--) {
+            moments.addAll(
+                    new Acts(chance).of(momentary.get(dice.below(momentary.size())), dice.between(5 * SECOND, end)));
+        }
+        return history(plan, faultRates(on), moments, end);
     }
 
     /** Returns the new end. Large migrations are rare, because no time is skipped while they last. */

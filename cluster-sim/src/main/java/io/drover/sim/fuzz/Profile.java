@@ -374,7 +374,23 @@ public enum Profile {
             Trouble.RESTART,
             Trouble.FREEZE,
             Trouble.MIGRATE,
-            Trouble.DRAIN));
+            Trouble.DRAIN)),
+
+    /** Failovers to Hyper-V replicas and tests of them, disturbed at every step. See {@link ReplicaTroubles}. */
+    REPLICAS(EnumSet.of(
+            Trouble.RESTART,
+            Trouble.KILL,
+            Trouble.FREEZE,
+            Trouble.NETWORK,
+            Trouble.STORE_LINK,
+            Trouble.LEADER_CHANGE,
+            Trouble.DEVICE,
+            Trouble.START_STOP,
+            Trouble.GUEST_CRASH,
+            Trouble.LISTING,
+            Trouble.BAD_NETWORK,
+            Trouble.BAD_HYPERVISOR,
+            Trouble.BAD_ZOOKEEPER));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

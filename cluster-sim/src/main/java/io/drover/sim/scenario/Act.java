@@ -207,6 +207,9 @@ public sealed interface Act {
     /** Somebody gives a VM a device of its host (DDA), with which it cannot be saved. */
     record AssignDevice(VmId vm) implements Outside {}
 
+    /** Somebody turns off the old copy of a VM that has failed over to its replica, and reverses replication. */
+    record ReverseReplication(VmId vm) implements Outside {}
+
     /** Somebody gives a VM another name in its hypervisor. */
     record Rename(VmId vm) implements Outside {}
 
@@ -298,7 +301,21 @@ public sealed interface Act {
         /** A rolling update has started a host's update command. */
         UPDATING,
         /** A rolling update has started a host's reboot command. */
-        REBOOTING
+        REBOOTING,
+        /** A failover to replicas has been accepted. */
+        REPLICA_REQUESTED,
+        /** A VM's record names its replica. */
+        REPLICA_CHOSEN,
+        /** Hyper-V has begun to fail over to a replica. */
+        FAILING_OVER,
+        /** Hyper-V has failed over to a replica. */
+        FAILED_OVER,
+        /** A test copy of a replica exists. */
+        TEST_CREATED,
+        /** A test copy runs. */
+        TEST_STARTED,
+        /** A test copy is gone. */
+        TEST_REMOVED
     }
 
     /** An operator's command. */
@@ -367,6 +384,12 @@ public sealed interface Act {
 
     /** Forget a node that is gone and owns nothing. */
     record RemoveNode(NodeId node, boolean force) implements Command {}
+
+    /** Fail these VMs, or those of a node, over to their replicas. */
+    record FailOverReplicas(List<VmId> vms, Optional<NodeId> node) implements Command {}
+
+    /** Test the replicas of these VMs, or of a node's VMs. */
+    record TestReplicas(List<VmId> vms, Optional<NodeId> node) implements Command {}
 
     /** Start a VM. */
     record Start(VmId vm) implements Command {}

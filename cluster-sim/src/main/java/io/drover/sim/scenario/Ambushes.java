@@ -5,12 +5,15 @@ import io.drover.engine.maintenance.MaintenanceTask;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.SimReplication;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -32,6 +35,7 @@ final class Ambushes {
                 .observe((writer, epoch, changed) ->
                         changed.forEach(change -> point(change).ifPresent(this::reached)));
         cluster.world().watchGuests((host, state) -> point(state).ifPresent(this::reached));
+        cluster.world().replication().watch(event -> reached(point(event)));
         cluster.updates()
                 .onCommand((host, task) ->
                         reached(task == MaintenanceTask.COMMAND ? Act.Point.UPDATING : Act.Point.REBOOTING));
@@ -57,6 +61,12 @@ final class Ambushes {
             return Optional.of(Act.Point.ASSIGNED);
         } else if (after instanceof VmRecord vm && vm.phase() instanceof Phase.Migrating) {
             return Optional.of(Act.Point.MIGRATING);
+        } else if (after instanceof VmRecord vm && vm.replica().isFailoverPending()) {
+            return Optional.of(Act.Point.REPLICA_CHOSEN);
+        } else if (after instanceof Operation operation
+                && operation.kind() == OperationKind.REPLICA_FAILOVER
+                && change.before() == null) {
+            return Optional.of(Act.Point.REPLICA_REQUESTED);
         } else if (after instanceof VoterSet) {
             return Optional.of(Act.Point.VOTERS);
         }
@@ -69,6 +79,16 @@ final class Ambushes {
             case PAUSED -> Optional.of(Act.Point.PAUSED);
             case ARRIVED -> Optional.of(Act.Point.ARRIVED);
             case OFF, SAVED, INCOMING, DEPARTED -> Optional.empty();
+        };
+    }
+
+    private static Act.Point point(SimReplication.Event event) {
+        return switch (event) {
+            case FAILING_OVER -> Act.Point.FAILING_OVER;
+            case FAILED_OVER -> Act.Point.FAILED_OVER;
+            case TEST_CREATED -> Act.Point.TEST_CREATED;
+            case TEST_STARTED -> Act.Point.TEST_STARTED;
+            case TEST_REMOVED -> Act.Point.TEST_REMOVED;
         };
     }
 

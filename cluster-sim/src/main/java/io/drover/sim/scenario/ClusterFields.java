@@ -11,6 +11,7 @@ import io.drover.model.settings.RuleScope;
 import io.drover.model.settings.SettingDefinition;
 import io.drover.model.text.RateText;
 import io.drover.model.text.SizeText;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.SimShares;
@@ -69,7 +70,7 @@ final class ClusterFields {
 
     Field<ClusterPlan.Vm> vm() {
         Field<ClusterPlan.Vm> plain =
-                Field.record(ClusterPlan.Vm.class, spec("name"), Field.optional("owner", node), IS_RUNNING);
+                Field.record(ClusterPlan.Vm.class, spec("name"), Field.optional("owner", node), IS_RUNNING, replica());
         Field<Long> localDisk = Field.optional("localDisk", ScenarioValues.MEMORY, 0L);
         Field<Optional<String>> share = Field.optional("share", SHARE);
         return new Field<>(
@@ -80,6 +81,9 @@ final class ClusterFields {
                     if (bytes > 0 && name.isPresent()) {
                         section.reject("has two places for its disk", "either share or localDisk");
                     }
+                    if (read.replica().isPresent() && (bytes > 0 || name.isPresent())) {
+                        section.reject("has a replica, so its disk is on its host", "neither share nor localDisk");
+                    }
                     return name.map(read::onShare).orElseGet(() -> read.withLocalDisk(bytes));
                 },
                 (planned, out) -> {
@@ -87,6 +91,21 @@ final class ClusterFields {
                     localDisk.write(planned.spec().traits().localBytes(), out);
                     share.write(SimShares.nameOf(planned.spec()), out);
                 });
+    }
+
+    private Field<Optional<ClusterPlan.Replica>> replica() {
+        Field<ClusterPlan.Replica> replica = Field.record(
+                ClusterPlan.Replica.class,
+                Field.required("replica", node),
+                Field.optional(
+                        "startAction",
+                        ScenarioValues.constant(
+                                new StartAction[] {StartAction.NOTHING, StartAction.START_IF_RUNNING, StartAction.START
+                                }),
+                        StartAction.START_IF_RUNNING));
+        return new Field<>(
+                section -> section.has("replica") ? Optional.of(replica.read(section)) : Optional.empty(),
+                (value, out) -> value.ifPresent(present -> replica.write(present, out)));
     }
 
     /** A VM with any of its settings. */

@@ -17,6 +17,7 @@ import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Priority;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
@@ -53,7 +54,7 @@ public final class LivenessCheck {
             return servers;
         }
         for (VmRecord vm : cluster.world().ensemble().truth(RecordKind.VMS)) {
-            Optional<String> objection = vm(cluster, vm);
+            Optional<String> objection = vm(cluster, vm).or(() -> replica(cluster, vm));
             if (objection.isPresent()) {
                 return objection;
             }
@@ -124,7 +125,19 @@ public final class LivenessCheck {
         if (!isMember || agent.leaseState() != LeaseState.HELD) {
             return Optional.of(cluster.console().describe(id));
         }
-        return Optional.empty();
+        return agent.machine().hypervisor().replicas().testCopies().stream()
+                .findFirst()
+                .map(copy -> id + " still has " + copy.vm());
+    }
+
+    private static Optional<String> replica(SimCluster cluster, VmRecord vm) {
+        if (vm.replica().isFailoverPending()) {
+            return Optional.of(vm.id() + " has not failed over to its replica");
+        }
+        return cluster.world().replication().sides(vm.id()).stream()
+                .filter(side -> vm.spec().prepareReplica() && side.startAction() != StartAction.NOTHING)
+                .findFirst()
+                .map(side -> vm.id() + " is not prepared on " + side.node());
     }
 
     /**

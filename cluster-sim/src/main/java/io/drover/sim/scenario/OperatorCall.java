@@ -9,6 +9,7 @@ import io.drover.coordination.codec.StorageCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.settings.Racks;
 import io.drover.model.vm.DesiredState;
@@ -31,6 +32,7 @@ import io.drover.proto.v1.DisarmRequest;
 import io.drover.proto.v1.DismissMissedUpdatesRequest;
 import io.drover.proto.v1.DrainNodeRequest;
 import io.drover.proto.v1.EvacuateNodeRequest;
+import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.ForceQuorumRequest;
 import io.drover.proto.v1.KeepVmRequest;
@@ -49,6 +51,7 @@ import io.drover.proto.v1.SetVmRequest;
 import io.drover.proto.v1.StartVmRequest;
 import io.drover.proto.v1.StopClusterRequest;
 import io.drover.proto.v1.StopVmRequest;
+import io.drover.proto.v1.TestReplicasRequest;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import java.util.List;
@@ -167,6 +170,20 @@ public record OperatorCall<Q>(MethodDescriptor<Q, ?> method, Q request) {
                 request.setStorage(StorageCodec.toProto(move.storage()));
             }
             return of(ClusterServiceGrpc.getMigrateVmMethod(), request, context);
+        } else if (command instanceof Act.FailOverReplicas failover) {
+            return of(
+                    ClusterServiceGrpc.getFailOverReplicasMethod(),
+                    FailOverReplicasRequest.newBuilder()
+                            .addAllVms(failover.vms().stream().map(VmId::value).toList())
+                            .setNode(orEmpty(failover.node())),
+                    context);
+        } else if (command instanceof Act.TestReplicas test) {
+            return of(
+                    ClusterServiceGrpc.getTestReplicasMethod(),
+                    TestReplicasRequest.newBuilder()
+                            .addAllVms(test.vms().stream().map(VmId::value).toList())
+                            .setNode(orEmpty(test.node())),
+                    context);
         } else if (command instanceof Act.Cancel cancel) {
             return of(
                     ClusterServiceGrpc.getCancelVmMethod(),

@@ -101,6 +101,10 @@ public final class ScenarioReader {
                 root.section("expect")
                         .map(section -> expectations(section, cluster.vm, cluster.node))
                         .orElse(Expectations.NONE));
+        if (guests.stream().anyMatch(vm -> vm.replica().isPresent())
+                && !scenario.plan().hasRegistrations()) {
+            root.reject("vms", "only Hyper-V has replicas", "registrations: true");
+        }
         root.finish();
         return scenario;
     }

@@ -4,8 +4,11 @@ import io.drover.api.AdoptionCodec;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.requests.AskedVm;
+import io.drover.engine.coordinator.requests.Request;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.problem.ErrorKind;
+import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.VmSpec;
@@ -156,6 +159,8 @@ public final class Stage {
             outsider.passThrough(act.vm(), disk.isAttached());
         } else if (act instanceof Act.AssignDevice) {
             outsider.attach(act.vm(), MobilityLimit.ASSIGNED_DEVICE);
+        } else if (act instanceof Act.ReverseReplication) {
+            world.replication().reverse(act.vm());
         } else if (act instanceof Act.Rename) {
             outsider.rename(act.vm());
         } else if (act instanceof Act.NameAlike) {
@@ -360,12 +365,24 @@ public final class Stage {
             if (call.request() instanceof AddVmRequest add) {
                 AskedVm vm = AdoptionCodec.fromProto(add);
                 cluster.console().submit(coordinator -> SimDiscovery.completed(cluster, coordinator, vm), answered);
+            } else if (command instanceof Act.ConfirmDead dead
+                    && !world.replication().on(dead.node()).isEmpty()) {
+                cluster.console().submit(coordinator -> ifHalted(dead.node(), call.decoded()), answered);
             } else {
                 cluster.console().submit(call.decoded(), answered);
             }
         } catch (RequestException e) {
             answered.accept(e.problem().what() + ": " + e.problem().why());
         }
+    }
+
+    /** Only the operator's word protects a replicated VM, so the operator looks at the host before each attempt. */
+    private Request ifHalted(NodeId host, Request confirmation) {
+        if (!machine(host).isHalted()) {
+            throw new RequestException(
+                    RequestError.of(ErrorKind.USAGE, "the operator confirms nothing", host + " is on"));
+        }
+        return confirmation;
     }
 
     /** Ends every fault, and switches every host on but these. What people have done stays. */

@@ -169,6 +169,7 @@ final class Steps {
                 Act.Administer.class,
                 vm,
                 Field.required("action", ScenarioValues.constant(FileAdministration.Task.values())));
+        add("reverseReplication", Act.ReverseReplication.class, vm);
         add("rename", Act.Rename.class, vm);
         add("nameAlike", Act.NameAlike.class, vm);
         add("bystander", Act.Bystander.class, node);
@@ -232,6 +233,12 @@ final class Steps {
                 Field.optional("type", ScenarioValues.constant(MoveKind.values()), MoveKind.LIVE),
                 Field.optional("withStorage", ValueKind.TEXT, "")
                         .as(folder -> new StoragePlan(folder, new TreeMap<>()), StoragePlan::folder));
+        add(
+                "replicaFailover",
+                Act.FailOverReplicas.class,
+                Field.list("vms", cluster.vm),
+                Field.optional("node", cluster.node));
+        add("replicaTest", Act.TestReplicas.class, Field.list("vms", cluster.vm), Field.optional("node", cluster.node));
         add("cancel", Act.Cancel.class, vm);
         add(
                 "add",

@@ -124,7 +124,9 @@ final class Unaided {
         Optional<NodeId> home =
                 vm.spec().isProtected() ? Optional.empty() : vm.phase().node();
         Seating seating = new Seating(cluster);
-        if (vm.phase() instanceof Phase.Placed || seating.canStart(vm.id(), home)) {
+        boolean canFailOver = vm.replica().isFailoverPending()
+                && !cluster.machine(vm.phase().node().orElseThrow()).isHalted();
+        if (vm.phase() instanceof Phase.Placed || canFailOver || seating.canStart(vm.id(), home)) {
             return Optional.empty();
         }
         List<SimHypervisor> roomy = seating.hostsWithRoom(vm.id())

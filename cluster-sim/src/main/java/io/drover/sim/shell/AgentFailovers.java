@@ -85,7 +85,7 @@ final class AgentFailovers {
 
     /** Does the work on the share before and after a start, which is given the definition to use. */
     void start(VmSpec vm, BiConsumer<VmSpec, Done> start, Done done) {
-        if (!world.hasRegistrations() || machine.hypervisor().isExecuting(vm.id())) {
+        if (!registrations.isOnShare(vm) || machine.hypervisor().isExecuting(vm.id())) {
             start.accept(vm, done);
         } else {
             perform(
@@ -100,7 +100,7 @@ final class AgentFailovers {
     void unlessSuperseded(VmId vm, Runnable call, Done done) {
         registrations
                 .registered(vm)
-                .filter(unused -> world.hasRegistrations())
+                .filter(registrations::isOnShare)
                 .ifPresentOrElse(
                         here -> perform(
                                 here,
@@ -181,7 +181,9 @@ final class AgentFailovers {
     void tidy(VmSpec vm, long generation, Announcer acts, Done done) {
         String folder = DefinitionPath.of(vm.definition()).orElseThrow().folder();
         Consumer<FileTask> tidy = task -> {
-            if (task.files().hasFailedOver(task.vm()) && task.once(() -> registrations.has(vm))) {
+            if (registrations.isOnShare(vm)
+                    && task.files().hasFailedOver(task.vm())
+                    && task.once(() -> registrations.has(vm))) {
                 task.files().tidy(task.vm(), generation, folder::equalsIgnoreCase, announcer(task, acts));
             }
         };

@@ -31,6 +31,7 @@ import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
+import io.drover.node.port.ReplicaCalls;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
@@ -169,6 +170,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
+        hypervisor.replicas().noteCall(vm, "controls");
         return switch (action) {
             case PAUSE -> call(permit, (at, done) -> hypervisor.pause(program, vm, done));
             case RESUME -> call(permit, (at, done) -> hypervisor.resume(program, vm, at, done));
@@ -198,6 +200,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<ShutdownProgress> shutDown(VmId vm, Duration wait, Permit permit) {
+        hypervisor.replicas().noteCall(vm, "shuts down");
         // A frozen agent learns that a stop was called off only after it has read the record again.
         long decidedAt = cluster.world().kernel().now();
         return call(done -> hypervisor.stops().shutDown(program, vm, wait.toNanos(), permit::holds, decidedAt, done))
@@ -206,18 +209,50 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> turnOff(VmId vm, Permit permit) {
+        hypervisor.replicas().noteCall(vm, "turns off");
         long decidedAt = cluster.world().kernel().now();
         return call(done -> hypervisor.stops().turnOff(program, vm, permit::holds, decidedAt, done));
     }
 
     @Override
     public CompletionStage<Void> forget(VmId vm) {
+        hypervisor.replicas().noteCall(vm, "forgets");
         return call(done -> hypervisor.forget(program, vm, done));
     }
 
     @Override
     public Optional<Management> management() {
         return hasRegistrations() ? Optional.of(new Managed()) : Optional.empty();
+    }
+
+    @Override
+    public Optional<ReplicaCalls> replicas() {
+        return cluster.world().replication().on(machine.id()).isEmpty()
+                ? Optional.empty()
+                : Optional.of(new Replicated());
+    }
+
+    private final class Replicated implements ReplicaCalls {
+        @Override
+        public CompletionStage<Void> disableAutomaticStart(String guid) {
+            return call(done -> hypervisor.replicas().disableAutomaticStart(program, guid, done));
+        }
+
+        @Override
+        public CompletionStage<Void> failOver(String guid) {
+            return call(done -> hypervisor.replicas().failOver(program, guid, done));
+        }
+
+        @Override
+        public CompletionStage<Boolean> runTestCopy(String guid) {
+            return call(done -> hypervisor.replicas().runTestCopy(program, guid, done))
+                    .thenApply(done -> hypervisor.replicas().hasTestHeartbeat(guid));
+        }
+
+        @Override
+        public CompletionStage<Void> removeTestCopies(Announcer acts) {
+            return call(done -> hypervisor.replicas().removeTestCopies(program, done));
+        }
     }
 
     /** A host that describes its VMs. It is in no Windows cluster. */
@@ -266,6 +301,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
         @Override
         public CompletionStage<Void> retire(VmSpec vm, RemovalUrgency urgency, Announcer acts) {
+            hypervisor.replicas().noteCall(vm.id(), "removes");
             return call(done -> failovers.retire(vm, urgency, acts, done));
         }
 
@@ -371,6 +407,7 @@ final class AgentGuests implements Guests, GuestMoves {
 
     @Override
     public CompletionStage<Void> handOver(VmSpec vm, NodeId owner) {
+        hypervisor.replicas().noteCall(vm.id(), "hands over");
         return call(done -> hypervisor.transfers().handOver(program, vm.id(), cluster.machine(owner), done));
     }
 }

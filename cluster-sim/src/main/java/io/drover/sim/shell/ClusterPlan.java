@@ -5,6 +5,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import io.drover.sim.world.SimLocalDisks;
@@ -93,7 +94,19 @@ public record ClusterPlan(
      * @param owner its current or last owner
      * @param isRunning whether it should run; it runs from the start if its owner has power
      */
-    public record Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning) {
+    public record Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning, Optional<Replica> replica) {
+        public Vm {
+            if (replica.isPresent()
+                    && (owner.isEmpty() || owner.get().equals(replica.get().host()))) {
+                throw new IllegalArgumentException("a VM with a replica needs an owner other than the replica's host");
+            }
+        }
+
+        /** Plans a VM without a replica. */
+        public Vm(VmSpec spec, Optional<NodeId> owner, boolean isRunning) {
+            this(spec, owner, isRunning, Optional.empty());
+        }
+
         /** Returns the VM with its disk on a share. */
         public Vm onShare(String share) {
             return new Vm(spec.withDisks(List.of(SimShares.diskOf(spec.id(), share))), owner, isRunning);
@@ -115,6 +128,9 @@ public record ClusterPlan(
             return new Vm(spec.withDisks(List.of(disk)).withTraits(traits).withUnleased(true), owner, isRunning);
         }
     }
+
+    /** A VM's Hyper-V replica. Both copies are on their hosts' own disks, and begin with the same start action. */
+    public record Replica(NodeId host, StartAction startAction) {}
 
     public ClusterPlan {
         nodes = List.copyOf(nodes);

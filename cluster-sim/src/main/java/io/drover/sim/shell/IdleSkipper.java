@@ -186,7 +186,10 @@ final class IdleSkipper {
             return false;
         }
         if (vm.phase() instanceof Phase.Stopped) {
-            return hosts.isEmpty();
+            return hosts.isEmpty()
+                    && !(vm.replica().isFailoverPending()
+                            && !vm.isBlockedByCopy()
+                            && cluster.isRenewing(vm.phase().node().orElseThrow()));
         }
         if (!(vm.phase() instanceof Phase.Placed placed)) {
             return false;

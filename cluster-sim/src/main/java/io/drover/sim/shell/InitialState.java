@@ -54,7 +54,10 @@ final class InitialState {
                     joined.incarnation(), joined.incarnation(), set, cluster.terms(), addresses, List.of());
             cluster.machine(node.id()).disk().seed(votes ? VoterMemory.EMPTY.knowing(set) : VoterMemory.EMPTY, lease);
         }
-        cluster.plan().vms().forEach(this::seed);
+        cluster.plan()
+                .vms()
+                .forEach(vm -> seed(
+                        vm.replica().map(replica -> replicated(vm, replica)).orElse(vm)));
         // As if the agents had held their leases until just now.
         for (Machine machine : world.machines()) {
             long now = machine.clock().read();
@@ -74,6 +77,16 @@ final class InitialState {
         if (!vm.isUnleased()) {
             disk.keep(disk.protectedGuests().orElse(ProtectedGuests.NONE).with(vm.id(), ProtectedGuests.Entry.of(vm)));
         }
+    }
+
+    private ClusterPlan.Vm replicated(ClusterPlan.Vm vm, ClusterPlan.Replica replica) {
+        NodeId owner = vm.owner().orElseThrow();
+        VmSpec local = world.replication().add(vm.spec(), owner, replica.host(), replica.startAction());
+        return new ClusterPlan.Vm(
+                cluster.machine(owner).hypervisor().definitions().described(local),
+                vm.owner(),
+                vm.isRunning(),
+                vm.replica());
     }
 
     private void seed(ClusterPlan.Vm vm) {

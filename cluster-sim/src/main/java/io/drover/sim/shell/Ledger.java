@@ -213,6 +213,16 @@ public final class Ledger implements Truth {
     }
 
     @Override
+    public void promotesReplica(VmId vm, NodeId host) {
+        others.forEach(other -> other.promotesReplica(vm, host));
+    }
+
+    @Override
+    public void touchesCopy(VmId vm, NodeId host, String call) {
+        others.forEach(other -> other.touchesCopy(vm, host, call));
+    }
+
+    @Override
     public void ordersPowerOff(NodeId host) {
         others.forEach(other -> other.ordersPowerOff(host));
     }

@@ -57,7 +57,7 @@ public final class FileAdministration {
         Guest guest = host == null ? null : host.guest(record.id());
         if (host == null
                 || guest == null
-                || !world.hasRegistrations()
+                || !host.registrations().isOnShare(record.spec())
                 || !host.registrations().has(record.spec())
                 || !host.registrations().canChangeFiles(guest)
                 || files.flaw(guest.spec).isPresent()) {

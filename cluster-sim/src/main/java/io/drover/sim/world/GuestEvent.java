@@ -8,6 +8,8 @@ public enum GuestEvent {
     /** A slow guest is off. It was asked long before, and cannot take that back. */
     FINISHES_SHUTDOWN(Source.WORLD, "finishes its shutdown"),
     LOSES_HOST(Source.WORLD, "loses its host"),
+    /** The guest stays as it is, but no longer counts as its VM. */
+    SUPERSEDED(Source.WORLD, "is superseded by its replica"),
 
     SUSPENDED(Source.HYPERVISOR, "is suspended with its host"),
     WAKES_UP(Source.HYPERVISOR, "wakes up"),
@@ -16,6 +18,7 @@ public enum GuestEvent {
     MEMORY_OUTDATED(Source.HYPERVISOR, "has memory that is older than its disks"),
 
     STARTED_BY_HAND(Source.OUTSIDER, "is started by hand"),
+    STARTS_AT_BOOT(Source.OUTSIDER, "starts with its host"),
     PAUSED_BY_HAND(Source.OUTSIDER, "is paused by hand"),
     SAVED_BY_HAND(Source.OUTSIDER, "is saved by hand"),
     TURNED_OFF_BY_HAND(Source.OUTSIDER, "is turned off by hand"),

@@ -489,6 +489,7 @@ public final class Machine {
                 world.journal().note(id + " has booted");
                 world.storage().fileServer().welcome(id);
                 world.outsider().bystanders().booted(id);
+                hypervisor.replicas().booted();
                 listener.booted();
             }
         });

@@ -141,6 +141,9 @@ public final class Outsider {
      * @param saves whether the guest is saved for that time instead, as one without integration services is
      */
     public void backUp(VmId vm, long length, boolean saves) {
+        world.replication()
+                .sides(vm)
+                .forEach(side -> side.backupEndsAt = world.kernel().now() + length);
         withIdleGuest(vm, (host, guest) -> {
             if (!saves) {
                 keepBusy(host, guest, "a backup", length, () -> {});
@@ -182,6 +185,9 @@ public final class Outsider {
     }
 
     List<MobilityLimit> mobilityLimits(VmId vm) {
+        if (world.replication().covers(vm)) {
+            return List.of(MobilityLimit.LOCAL_FILES);
+        }
         Device device = devices.get(vm);
         return device == null ? List.of() : List.of(device.kind());
     }
@@ -205,7 +211,7 @@ public final class Outsider {
     }
 
     /** A pending event keeps time from being skipped before the agents have reported a change. */
-    private void awaitPolls() {
+    void awaitPolls() {
         world.kernel().after(REPORTED_WITHIN, () -> {});
     }
 

@@ -65,7 +65,23 @@ public final class SimDefinitions {
     }
 
     void removeCopies() {
-        copies.clear();
+        copies.keySet().removeIf(vm -> !host.world.replication().covers(vm));
+    }
+
+    void putCopy(VmSpec vm, GuestState state, ReplicationRole role) {
+        copies.put(
+                vm.id(),
+                new GuestStatus(vm.id(), state, 0, false, "", identifierOf(vm.id()), vm.definition(), false)
+                        .withReplicationRole(role));
+    }
+
+    void removeCopy(VmId vm) {
+        copies.remove(vm);
+    }
+
+    boolean runsCopy(VmId vm) {
+        GuestStatus copy = copies.get(vm);
+        return copy != null && copy.state() == GuestState.RUNNING;
     }
 
     /** Returns the copies. They have the names and identifiers of their VMs, and files of their own. */
@@ -81,7 +97,11 @@ public final class SimDefinitions {
 
     public Survey survey() {
         List<HostedVm> vms = host.guests.values().stream().map(this::hosted).toList();
-        return new Survey(vms, HostAbilities.UNKNOWN.withComputer(host.self.value()));
+        return new Survey(
+                vms,
+                HostAbilities.UNKNOWN
+                        .withComputer(host.self.value())
+                        .withReplications(host.replicas().describe()));
     }
 
     private HostedVm hosted(Guest guest) {
@@ -89,7 +109,12 @@ public final class SimDefinitions {
         return HostedVmBuilder.builder(HostedVm.of(host.status(guest)))
                 .memory(vm.memory())
                 .cpus(vm.cpus())
-                .disks(vm.disks())
+                .disks(host.world
+                        .replication()
+                        .side(vm.id(), host.self)
+                        .map(side -> side.spec)
+                        .orElse(vm)
+                        .disks())
                 .networks(vm.networks())
                 .traits(traits(vm.id()))
                 .build();

@@ -42,6 +42,7 @@ public final class SimHypervisor {
     private final SimShares shares = new SimShares(this);
     private final SimDefinitions definitions = new SimDefinitions(this);
     private final SimRegistrations registrations = new SimRegistrations(this, calls);
+    private final SimReplicaService replicas = new SimReplicaService(this, calls);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -87,6 +88,10 @@ public final class SimHypervisor {
         return definitions;
     }
 
+    public SimReplicaService replicas() {
+        return replicas;
+    }
+
     public SimRegistrations registrations() {
         return registrations;
     }
@@ -97,6 +102,7 @@ public final class SimHypervisor {
         guests.values().forEach(guest -> all.add(status(guest)));
         all.addAll(definitions.copies());
         all.addAll(registrations.lingering());
+        all.addAll(replicas.testCopies());
         return all;
     }
 
@@ -117,7 +123,7 @@ public final class SimHypervisor {
                         : Optional.of(new GuestHardware(
                                 guest.spec.machine(), guest.spec.networks(), guest.spec.disks(), Map.of())),
                 guest.busyWith,
-                ReplicationRole.NONE,
+                world.replication().side(vm, self).map(side -> side.role).orElse(ReplicationRole.NONE),
                 guest.vitals(),
                 false,
                 0);
@@ -189,6 +195,7 @@ public final class SimHypervisor {
     }
 
     private Optional<HypervisorException> startNow(VmSpec vm, boolean isLate) {
+        replicas.noteCall(vm.id(), "starts");
         Guest now = guests.get(vm.id());
         if (now != null && now.state == GuestState.RUNNING) {
             return Optional.empty();
@@ -431,6 +438,7 @@ public final class SimHypervisor {
 
     /** Kills all guests at once. Saved guests survive the reboot, and so do registrations. */
     void powerLost() {
+        replicas.powerLost();
         definitions.powerLost();
         calls.stopServiceFor(0);
         for (Guest guest : List.copyOf(guests.values())) {

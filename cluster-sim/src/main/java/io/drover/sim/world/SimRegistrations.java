@@ -54,6 +54,11 @@ public final class SimRegistrations {
         this.calls = calls;
     }
 
+    /** Returns whether a VM has a definition on the file server. */
+    public boolean isOnShare(VmSpec vm) {
+        return host.world.hasRegistrations() && !host.world.replication().covers(vm.id());
+    }
+
     private HypervFiles files() {
         return host.world.files();
     }
@@ -153,7 +158,7 @@ public final class SimRegistrations {
 
     /** Notes that the host has lost its power with a VM registered. */
     void dies(Guest guest) {
-        if (guest.holdsDisks() && host.shares().serves(guest) && !guest.hasLostHandles) {
+        if (isOnShare(guest.spec) && guest.holdsDisks() && host.shares().serves(guest) && !guest.hasLostHandles) {
             host.world
                     .storage()
                     .fileServer()
@@ -261,7 +266,7 @@ public final class SimRegistrations {
 
     /** Returns whether a VM's definition and state files exist, whatever their age. */
     boolean hasFiles(VmSpec vm) {
-        return !host.world.hasRegistrations()
+        return !isOnShare(vm)
                 || (files().read(vm).isPresent()
                         && VmConfiguration.ENDINGS.stream()
                                 .map(HypervFiles.definitionOf(vm)::beside)
@@ -273,7 +278,7 @@ public final class SimRegistrations {
             return Optional.empty();
         } else if (host.guest(vm.id()) != null && !has(vm)) {
             return failure(Kind.REFUSED, host.self + " has another copy of VM '" + vm.id() + "'");
-        } else if (files().read(vm).isEmpty()) {
+        } else if (isOnShare(vm) && files().read(vm).isEmpty()) {
             return failure(
                     has(vm) ? Kind.REFUSED : Kind.STORAGE_UNREACHABLE,
                     "the definition of VM '" + vm.id() + "' is missing");
@@ -287,7 +292,7 @@ public final class SimRegistrations {
      * @param isLate see {@link Truth#executes}. Such a start outdates no other definition, because no lease prevents it
      */
     void loads(Guest guest, boolean isLate) {
-        if (!host.world.hasRegistrations()) {
+        if (!isOnShare(guest.spec)) {
             return;
         }
         VmSpec vm = guest.spec;

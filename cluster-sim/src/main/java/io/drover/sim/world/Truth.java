@@ -61,4 +61,10 @@ public interface Truth {
 
     /** Called just before a migration ends because an agent has cancelled it or limited its time. */
     default void cancelsMigration(Work migration, NodeId target) {}
+
+    /** Called when Hyper-V begins to fail over to a replica. */
+    default void promotesReplica(VmId vm, NodeId host) {}
+
+    /** Called when an agent aims an ordinary call, given as a verb, at a standby replica, an old copy or a test copy. */
+    default void touchesCopy(VmId vm, NodeId host, String call) {}
 }

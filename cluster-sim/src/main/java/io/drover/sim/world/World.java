@@ -31,6 +31,7 @@ public final class World {
     private final Ensemble ensemble;
     private final Truth truth;
     private final Outsider outsider;
+    private final SimReplication replication;
     private SharedLinks links;
     private boolean isFair = true;
     private boolean hasRegistrations;
@@ -59,6 +60,7 @@ public final class World {
         this.links = new SharedLinks(kernel, PlacementPolicy.DEFAULTS);
         this.truth = truth;
         this.outsider = new Outsider(this, dice.of("outsider"));
+        this.replication = new SimReplication(this, dice.of("replication"));
         Dice clockDice = dice.of("clocks");
         sizes.forEach((id, size) -> {
             int ppm = (int) clockDice.between(-clocks.driftPpm(), clocks.driftPpm());
@@ -124,6 +126,10 @@ public final class World {
     /** Returns whether registrations are enabled. */
     public boolean hasRegistrations() {
         return hasRegistrations;
+    }
+
+    public SimReplication replication() {
+        return replication;
     }
 
     public Outsider outsider() {

@@ -1,0 +1,73 @@
+package io.drover.sim.checks;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.GuestEvent;
+import io.drover.sim.world.ReplicaSide;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * Drover starts a replicated VM only if its other copy is off or was started by Hyper-V at a boot. It neither starts, stops nor removes
+ * that other copy. An old copy stays off if the preview promised that. No excuse applies.
+ */
+final class OneCopyIsStarted extends Invariant {
+    private final Map<VmId, ReplicaSide> promisedOff = new TreeMap<>();
+
+    OneCopyIsStarted(SimCluster cluster, Judgements judgements) {
+        super("one copy is started", cluster, judgements);
+    }
+
+    @Override
+    void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
+        for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof VmRecord before
+                    && !before.replica().isFailoverPending()
+                    && change.after() instanceof VmRecord after
+                    && after.replica().isFailoverPending()) {
+                promisedOff.remove(before.id());
+                cluster.world()
+                        .replication()
+                        .side(before.id(), before.phase().node().orElseThrow())
+                        .filter(old -> before.replica().startAction() == StartAction.NOTHING)
+                        .ifPresent(old -> promisedOff.put(before.id(), old));
+            }
+        }
+    }
+
+    @Override
+    void poll(long now) {
+        promisedOff.forEach((vm, old) -> {
+            if (old.isStartedAtBoot()) {
+                broken("the old copy of " + vm + " has started with " + old.node()
+                        + ", although it counted as prepared");
+            }
+        });
+    }
+
+    @Override
+    void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isUnforeseen) {
+        if (!isExecuting || !why.isBy(GuestEvent.Source.AGENT)) {
+            return;
+        }
+        for (ReplicaSide other : cluster.world().replication().sides(vm)) {
+            if (!other.node().equals(host)) {
+                judges();
+                if (other.isRunning() && !other.isStartedAtBoot()) {
+                    broken(vm + " " + why + " on " + host + " while its other copy runs on " + other.node());
+                }
+            }
+        }
+    }
+
+    @Override
+    void touchesCopy(VmId vm, NodeId host, String call) {
+        broken(host + " " + call + " its copy " + vm + ", which is not the VM");
+    }
+}

@@ -1,0 +1,121 @@
+package io.drover.sim.world;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.text.Words;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.StartAction;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
+import io.drover.sim.kernel.Dice;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/**
+ * Hyper-V Replica between the simulated hosts. Only the copy that a VM's record stands for is a {@link Guest}, so that the checks
+ * follow that one. The other is one of its host's {@linkplain SimDefinitions#copies copies}. Agents see no difference.
+ */
+public final class SimReplication {
+    private static final long SECOND = 1_000_000_000L;
+
+    /** The moments of a failover and of a test at which a host can be disturbed. */
+    public enum Event {
+        FAILING_OVER,
+        FAILED_OVER,
+        TEST_CREATED,
+        TEST_STARTED,
+        TEST_REMOVED
+    }
+
+    private final World world;
+    private final Dice dice;
+    private final Map<VmId, List<ReplicaSide>> sides = new TreeMap<>();
+    private Consumer<Event> watcher = event -> {};
+
+    SimReplication(World world, Dice dice) {
+        this.world = world;
+        this.dice = dice;
+    }
+
+    /** Registers a VM that is off, and its replica. Returns the VM with its local files. */
+    public VmSpec add(VmSpec vm, NodeId primaryHost, NodeId replicaHost, StartAction action) {
+        if (sides.isEmpty()) {
+            world.ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::follow));
+        }
+        // A replica that was seeded from an imported VM may have the primary's path.
+        String folder = dice.chance(0.25) ? "VMs" : "Replicas";
+        ReplicaSide primary =
+                new ReplicaSide(world.machine(primaryHost).hypervisor(), vm, "VMs", ReplicationRole.PRIMARY, action);
+        ReplicaSide replica =
+                new ReplicaSide(world.machine(replicaHost).hypervisor(), vm, folder, ReplicationRole.STANDBY, action);
+        sides.put(vm.id(), List.of(primary, replica));
+        primary.becomeGuest();
+        replica.becomeCopy();
+        return primary.spec;
+    }
+
+    private void follow(Ensemble.Changed change) {
+        if (change.before() instanceof VmRecord before
+                && !before.replica().isFailoverPending()
+                && change.after() instanceof VmRecord after
+                && after.replica().isFailoverPending()) {
+            side(before.id(), before.phase().node().orElseThrow()).ifPresent(ReplicaSide::becomeCopy);
+        }
+    }
+
+    public boolean isUsed() {
+        return !sides.isEmpty();
+    }
+
+    public boolean covers(VmId vm) {
+        return sides.containsKey(vm);
+    }
+
+    /** Returns both copies of a VM, or none if it is not replicated. */
+    public List<ReplicaSide> sides(VmId vm) {
+        return sides.getOrDefault(vm, List.of());
+    }
+
+    public Optional<ReplicaSide> side(VmId vm, NodeId host) {
+        return covers(vm)
+                ? sides(vm).stream().filter(side -> side.node().equals(host)).findFirst()
+                : Optional.empty();
+    }
+
+    public List<ReplicaSide> on(NodeId host) {
+        return sides.keySet().stream().flatMap(vm -> side(vm, host).stream()).toList();
+    }
+
+    ReplicaSide peerOf(ReplicaSide side) {
+        List<ReplicaSide> both = sides(side.spec.id());
+        return both.get(1 - both.indexOf(side));
+    }
+
+    /** Follows Microsoft's steps, if a VM has failed over and both hosts are up. The old copy becomes a replica first. */
+    public void reverse(VmId vm) {
+        for (ReplicaSide side : sides(vm)) {
+            if (side.role == ReplicationRole.PROMOTED && side.reaches(peerOf(side))) {
+                peerOf(side).becomeStandby();
+                world.kernel().after(dice.between(0, 4 * SECOND), () -> {
+                    if (side.role == ReplicationRole.PROMOTED && side.reaches(peerOf(side))) {
+                        side.role = ReplicationRole.PRIMARY;
+                    }
+                });
+            }
+        }
+    }
+
+    /** Sets the listener for the steps of failovers and tests. */
+    public void watch(Consumer<Event> next) {
+        watcher = next;
+    }
+
+    void announce(ReplicaSide side, Event event) {
+        world.journal().note("the replica of " + side.spec.id() + " on " + side.node() + ": " + Words.of(event));
+        world.outsider().awaitPolls();
+        watcher.accept(event);
+    }
+}

@@ -1,0 +1,102 @@
+package io.drover.sim.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.status.Diagnosis;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationState;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.vm.ReplicaRecord;
+import io.drover.sim.shell.Defects;
+import io.drover.sim.shell.SimCluster;
+import io.drover.sim.world.ReplicaSide;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** What the scenarios about replicas must show beyond their own expectations. */
+class ReplicaScenariosTest {
+    private static final VmId DB = new VmId("db");
+
+    @ParameterizedTest
+    @CsvSource({"test-passes, true", "test-fails, false", "test-is-interrupted, true"})
+    void aTestIsRecordedAndLeavesNoCopy(String name, boolean passes) {
+        SimCluster cluster = play(read(name));
+
+        assertThat(view(cluster).vm(DB).orElseThrow().replica().lastTest())
+                .map(ReplicaRecord.TestResult::hasPassed)
+                .contains(passes);
+        assertThat(cluster.machine(new NodeId("node2")).hypervisor().replicas().testCopies())
+                .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "whole-host, COMPLETED",
+        "target-restarts, COMPLETED",
+        "old-host-returns-before-the-write, FAILED",
+        "unprepared-copy-conflicts, FAILED"
+    })
+    void theOperationSaysHowTheFailoverEnded(String name, OperationState state) {
+        assertThat(view(play(read(name))).operations().values())
+                .filteredOn(operation -> operation.kind() == OperationKind.REPLICA_FAILOVER)
+                .extracting(Operation::state)
+                .containsExactly(state);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "prepared-copy-stays-off, false",
+        "unprepared-copy-conflicts, true",
+        "unprepared-copy-starts-later, true"
+    })
+    void onlyAnUnpreparedOldCopyRunsAndTheStatusSaysSo(String name, boolean runs) {
+        SimCluster cluster = play(read(name));
+
+        assertThat(cluster.world().replication().side(DB, new NodeId("node1")))
+                .map(ReplicaSide::isRunning)
+                .contains(runs);
+        assertThat(problems(cluster).contains(FaultKind.CONFLICTING_COPY)).isEqualTo(runs);
+    }
+
+    @Test
+    void theStatusMissesTheReplicaUntilReplicationIsReversed() {
+        Scenario scenario = read("reversal");
+
+        assertThat(problems(play(scenario.withUntil(Duration.ofSeconds(179)))))
+                .containsExactly(FaultKind.REPLICATION_FAILING);
+        assertThat(problems(play(scenario))).isEmpty();
+    }
+
+    private static Scenario read(String name) {
+        return ScenarioFiles.read(Path.of("src/test/resources/scenarios/replicas", name + ".yaml"), warning -> {});
+    }
+
+    private static SimCluster play(Scenario scenario) {
+        Play play = new Play(scenario, Defects.NONE, 0);
+        assertThat(play.run()).isEmpty();
+        return play.cluster();
+    }
+
+    private static ClusterView view(SimCluster cluster) {
+        return cluster.coordinator()
+                .flatMap(agent -> agent.node().seat().view())
+                .orElseThrow();
+    }
+
+    private static List<FaultKind> problems(SimCluster cluster) {
+        return Diagnosis.of(view(cluster), Validation.NONE, vm -> Optional.empty()).problems().stream()
+                .map(Fault::kind)
+                .toList();
+    }
+}

@@ -1,0 +1,12 @@
+name: a test copy sends no heartbeat
+nodes: {count: 2}
+registrations: true
+featureLevel: 8
+vms:
+  - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
+timeline:
+  - {at: 20s, noHeartbeat: {vm: db}}
+  - {at: 30s, replicaTest: {node: node1}}
+until: 400s
+expect:
+  vms: {db: {node: node1, state: running, restarts: 0}}

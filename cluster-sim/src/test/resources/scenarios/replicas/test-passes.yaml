@@ -1,0 +1,11 @@
+name: a test leaves the VM alone
+nodes: {count: 2}
+registrations: true
+featureLevel: 8
+vms:
+  - {name: db, prepareReplica: true, owner: node1, replica: node2, care: moved}
+timeline:
+  - {at: 30s, replicaTest: {node: node1}}
+until: 240s
+expect:
+  vms: {db: {node: node1, state: running, restarts: 0}}

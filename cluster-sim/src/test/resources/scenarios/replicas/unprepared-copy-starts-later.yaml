@@ -1,0 +1,14 @@
+name: the VM stays on its replica when Hyper-V starts the old copy
+nodes: {count: 2}
+registrations: true
+featureLevel: 8
+vms:
+  - {name: db, owner: node1, replica: node2, care: moved}
+timeline:
+  - {at: 30s, power: {node: node1, on: false}}
+  - {at: 60s, confirmDead: {node: node1}}
+  - {at: 65s, replicaFailover: {node: node1}}
+  - {at: 90s, power: {node: node1, on: true}}
+until: 240s
+expect:
+  vms: {db: {node: node2, state: running, restarts: 1}}
