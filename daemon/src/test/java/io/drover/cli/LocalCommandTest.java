@@ -229,12 +229,12 @@ class LocalCommandTest {
         assertThat(config.get("cluster").textValue()).isEqualTo("local");
         assertThat(config.get("dataDirectory").textValue())
                 .isEqualTo(directory.resolve("node2").toString());
-        assertThat(config.get("zookeeper").get("connect").textValue()).startsWith("127.0.0.1:");
+        assertThat(config.at("/zookeeper/embedded/id").intValue()).isEqualTo(2);
         assertThat(config.get("hypervisor").get("type").textValue()).isEqualTo("simulated");
         JsonNode first =
                 new YAMLMapper().readTree(directory.resolve("node1.yaml").toFile());
         assertThat(first.get("zookeeper").get("embedded").get("id").intValue()).isEqualTo(1);
-        assertThat(first.get("zookeeper").get("embedded").get("servers")).hasSize(1);
+        assertThat(first.get("zookeeper").get("embedded").get("servers")).hasSize(2);
         assertThat(first.get("probes")).isEmpty();
     }
 

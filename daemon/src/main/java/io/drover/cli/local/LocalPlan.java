@@ -200,10 +200,10 @@ record LocalPlan(
         }
     }
 
-    /** Picks an odd number, because one more server would tolerate no more failures. */
+    /** Picks an odd number, because one more server would tolerate no more failures. Two nodes have one each, so that either can force quorum. */
     private List<LocalNode> servers() {
         int most = Math.min(nodes.size(), GREATEST_ENSEMBLE);
-        return nodes.subList(0, most % 2 == 0 ? most - 1 : most);
+        return nodes.subList(0, most % 2 == 0 && most > 2 ? most - 1 : most);
     }
 
     private static ObjectNode object() {

@@ -1,0 +1,175 @@
+package io.drover.sim.hypervadapter;
+
+import static io.drover.sim.hypervadapter.TwoHosts.GUID;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.hypervisor.HypervisorException.Kind;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Replication;
+import io.drover.model.vm.ReplicationRole;
+import io.drover.model.vm.ReplicationState;
+import io.drover.model.vm.StartAction;
+import io.drover.sim.hyperv.EmulatedHosts;
+import io.drover.sim.hyperv.host.EmulatedReplication;
+import io.drover.sim.hyperv.host.EnabledState;
+import io.drover.sim.hyperv.host.RolePolicy;
+import io.drover.sim.hyperv.host.Vm;
+import io.drover.sim.hyperv.host.WindowsSetup;
+import io.drover.sim.hyperv.storage.Tick;
+import java.io.IOException;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The adapter's failover to a replica. */
+@Tag("integration")
+class ReplicaFailoverCallsTest extends ReplicaFixture {
+    private void failOver() {
+        replicas.failOver(GUID);
+    }
+
+    private ReplicationRole polledRole() {
+        return EstateFixture.polled(adapter).replicationRole();
+    }
+
+    private Replication surveyed() {
+        return Objects.requireNonNull(EstateFixture.management(adapter)
+                .survey(false)
+                .abilities()
+                .replications()
+                .get(GUID));
+    }
+
+    @Test
+    void theReplicaStartsFromItsLastCopyAndThePreparedPrimaryStaysOff() throws IOException {
+        site.one.replicas().orElseThrow().disableAutomaticStart(GUID);
+        Instant begun = site.hosts.now();
+        site.hosts.advance(Duration.ofSeconds(40));
+        site.hosts.powerOff("HV1");
+        Vm old = hv1.vm(GUID).orElseThrow();
+        List<Tick> written = hv1.ticksOf(old);
+        assertThat(hv2.ticksOf(copy)).isNotEmpty().isSubsetOf(written).hasSizeLessThan(written.size());
+        assertThat(surveyed().arrivedAt()).contains(begun.plusSeconds(30));
+
+        whileTimePasses(this::failOver);
+        failOver();
+        assertThat(copy.state()).isEqualTo(EnabledState.OFF);
+        whileTimePasses(() -> adapter.start(TwoHosts.spec()));
+        site.hosts.powerOn("HV1");
+        site.hosts.advance(Duration.ofMinutes(1));
+
+        assertThat(session.calls("InitiateFailover")).isOne();
+        assertThat(site.hosts.truth().hosts(GUID)).containsExactly("HV1", "HV2");
+        assertThat(hv1.ticksOf(old)).isEqualTo(written);
+    }
+
+    @Test
+    void anUnpreparedPrimaryStartsWithItsHost() throws IOException {
+        site.hosts.powerOff("HV1");
+        site.hosts.powerOn("HV1");
+        site.hosts.advance(Duration.ofSeconds(5));
+
+        assertThat(TwoHosts.state(site.one)).contains(GuestState.RUNNING);
+    }
+
+    @Test
+    void preparingNotesTheFormerStartAction() {
+        assertThat(surveyed().startAction()).isEqualTo(StartAction.START);
+
+        replicas.disableAutomaticStart(GUID);
+
+        assertThat(surveyed().startAction()).isEqualTo(StartAction.NOTHING);
+        assertThat(new WindowsSetup(hv2).vms().get(0).get("Notes")).asString().contains("start action was 4");
+    }
+
+    @Test
+    void aNewAgentWaitsForTheJobOfAnUnansweredFailover() {
+        loseAnswer("InitiateFailover", this::failOver);
+        restartAgent();
+
+        assertThat(polledRole()).isEqualTo(ReplicationRole.STANDBY);
+        assertFails(Kind.FAILED, "has not finished", this::failOver);
+
+        site.hosts.advance(Duration.ofSeconds(5));
+        failOver();
+        assertThat(polledRole()).isEqualTo(ReplicationRole.PROMOTED);
+        assertThat(session.calls("InitiateFailover")).isZero();
+    }
+
+    @Test
+    void aFailoverWhoseJobWasLostIsRepeated() {
+        loseAnswer("InitiateFailover", this::failOver);
+        hv2.restartService();
+        assertThat(polledRole()).isEqualTo(ReplicationRole.STANDBY);
+
+        whileTimePasses(this::failOver);
+
+        assertThat(polledRole()).isEqualTo(ReplicationRole.PROMOTED);
+    }
+
+    @Test
+    void unreadableJobsDoNotHideAPersonsFailover() {
+        replica.perform(EmulatedReplication.Action.FAILOVER);
+        hv2.misbehaviours().setMissing(Set.of("Msvm_AffectedJobElement", "Msvm_ConcreteJob"));
+
+        assertThat(polledRole()).isEqualTo(ReplicationRole.PROMOTED);
+    }
+
+    @Test
+    void onlyAReplicatingReplicaIsFailedOver() {
+        Map.of(
+                        2,
+                        ReplicationState.INITIAL_IN_PROGRESS,
+                        7,
+                        ReplicationState.SUSPENDED,
+                        10,
+                        ReplicationState.RESYNCHRONIZING,
+                        99,
+                        ReplicationState.UNKNOWN)
+                .forEach((number, state) -> {
+                    replica.setState(number);
+                    assertFails(Kind.REFUSED, state.label(), this::failOver);
+                });
+        replica.setState(12);
+        assertFails(Kind.FAILED, "has not finished", this::failOver);
+        replica.setState(6);
+        failOver();
+        assertFails(
+                Kind.REFUSED,
+                "not a replica",
+                () -> site.one.replicas().orElseThrow().failOver(GUID));
+        assertFails(
+                Kind.NO_SUCH_GUEST,
+                "no such",
+                () -> replicas.failOver(EmulatedHosts.spec("other").id()));
+
+        assertThat(site.hosts.site().touches().all()).isEmpty();
+    }
+
+    @Test
+    void extendedReplicationAndClusterRolesAreReportedAndRefused() {
+        assertThat(surveyed()).returns(false, Replication::isExtended).returns(false, Replication::isClusterRole);
+
+        replica.perform(EmulatedReplication.Action.EXTEND);
+        assertFails(Kind.REFUSED, "extended replication", this::failOver);
+        site.hosts.site().cluster().join(hv2);
+        site.hosts.site().cluster().addRole("web", hv2, copy, RolePolicy.USUAL);
+        restartAgent();
+        assertFails(Kind.REFUSED, "Windows failover cluster", this::failOver);
+
+        assertThat(surveyed()).returns(true, Replication::isExtended).returns(true, Replication::isClusterRole);
+    }
+
+    @Test
+    void aRejectedCallCanBeRepeated() {
+        hv2.nextFailures().answer("InitiateFailover", 32775);
+        assertFails(Kind.FAILED, "32775", this::failOver);
+        hv2.nextFailures().answer("InitiateFailover", 32779);
+        assertFails(Kind.STORAGE_UNREACHABLE, "32779", this::failOver);
+    }
+}
