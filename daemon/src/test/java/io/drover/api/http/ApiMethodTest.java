@@ -13,19 +13,30 @@ import org.junit.jupiter.api.Test;
 
 class ApiMethodTest {
     private static VmSpec added(String spec) {
+        return VmCodec.fromProto(request(spec).getSpec());
+    }
+
+    private static AddVmRequest request(String spec) {
         ApiMethod add = ApiMethod.all().stream()
                 .filter(method -> method.name().equals("AddVm"))
                 .findFirst()
                 .orElseThrow();
         Message.Builder request = add.requestWithDefaults();
         JsonMessages.merge(("{\"spec\": " + spec + "}").getBytes(StandardCharsets.UTF_8), request);
-        return VmCodec.fromProto(((AddVmRequest) request.build()).getSpec());
+        return (AddVmRequest) request.build();
     }
 
     @Test
     void whatAddVmLeavesOutIsAsInTheCommand() {
         assertThat(added("{\"name\": \"web\", \"memory\": 1073741824}"))
                 .isEqualTo(VmSpec.of(new VmId("web"), 1L << 30));
+    }
+
+    @Test
+    void aSettingThatOlderAgentsRefuseIsSentOnlyIfGiven() {
+        assertThat(request("{}").getSpec().hasPrepareReplica()).isFalse();
+        assertThat(request("{\"prepareReplica\": true}").getSpec().getPrepareReplica())
+                .isTrue();
     }
 
     @Test
