@@ -237,4 +237,13 @@ class ReplicaCommandTest {
         assertThat(host.get("fitTogether").asBoolean()).isFalse();
         assertThat(host.get("vms")).hasSize(3);
     }
+
+    @Test
+    void confirmingThatAHostIsOffNamesTheNextCommand() {
+        status.getNodesBuilder(0).addVms("dc1");
+        cluster.status(status.build());
+
+        assertThat(drover(0, "node confirm-dead hv1 --reason fire -y").err())
+                .contains("drover replica failover --node hv1");
+    }
 }

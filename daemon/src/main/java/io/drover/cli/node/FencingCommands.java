@@ -4,8 +4,10 @@ import io.drover.cli.client.ClusterClient;
 import io.drover.cli.command.Lookup;
 import io.drover.cli.command.WriteCommand;
 import io.drover.cli.output.Quantities;
+import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.StateLabels;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.proto.v1.Care;
 import io.drover.proto.v1.ClearQuarantineRequest;
 import io.drover.proto.v1.ClearQuarantineResponse;
@@ -165,7 +167,11 @@ final class FencingCommands {
                                 .toList())
                 + listed(
                         "these VMs do not fail over, and stay off",
-                        node.getVmsList().stream().filter(manual::contains).toList());
+                        node.getVmsList().stream().filter(manual::contains).toList())
+                + (RecoveryView.byHost(status.getVmsList()).getOrDefault(node.getName(), List.of()).stream()
+                                .anyMatch(RecoveryView::isPossible)
+                        ? "\n  - afterwards, you can " + FaultCatalog.failOverReplicas(node.getName())
+                        : "");
     }
 
     private static boolean staysOff(VmStatus vm) {

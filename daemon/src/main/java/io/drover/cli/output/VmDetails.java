@@ -2,6 +2,7 @@ package io.drover.cli.output;
 
 import static io.drover.model.vm.VmSpec.SETTINGS;
 
+import io.drover.model.vm.ReplicationRole;
 import io.drover.platform.messages.SettingFields;
 import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.Disk;
@@ -49,7 +50,8 @@ public final class VmDetails {
         if (vm.hasReplication()) {
             ReplicationView.addTo(details, vm.getReplication(), colours);
         }
-        if (vm.hasReplicaRecovery()) {
+        // After a failover, the findings above say what to do.
+        if (vm.hasReplicaRecovery() && !vm.getReplication().getRole().equals(ReplicationRole.PROMOTED.label())) {
             new RecoveryView(at, zone, colours).addTo(details, vm.getReplicaRecovery());
         }
         details.line("drained from", vm.getDrainedFrom());
