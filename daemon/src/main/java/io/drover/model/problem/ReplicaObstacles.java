@@ -61,6 +61,14 @@ public final class ReplicaObstacles {
                 "if that storage is lost: drover vm set " + vm.argument() + " care=moved");
     }
 
+    public static Obstacle watched(VmId vm) {
+        return Obstacles.of(
+                ObstacleKind.WATCHED,
+                "",
+                Obstacles.watched(vm).why(),
+                "drover vm set " + vm.argument() + " care=moved");
+    }
+
     public static Obstacle hostIsUp(NodeId host) {
         return notOff(host, "its host " + host + " is up", "migrate the VM, or use a planned failover in Hyper-V");
     }

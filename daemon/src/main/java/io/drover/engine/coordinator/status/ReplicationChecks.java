@@ -91,7 +91,12 @@ record ReplicationChecks(VmSpec vm, boolean isRunning) {
                                 ReplicationFindingKind.NOT_REPLICATING,
                                 "a planned failover was prepared, but not completed",
                                 "complete it with Start-VMFailover on the replica, or cancel it with Stop-VMFailover on the primary"));
-            case FAILED_OVER -> Optional.of(notReversed(side));
+            // This is not the promoted copy, so the steps to reverse replication would name the wrong hosts.
+            case FAILED_OVER ->
+                Optional.of(new Finding(
+                        ReplicationFindingKind.NOT_REVERSED,
+                        "it was failed over to its replica, and replication was not reversed",
+                        "find out which copy is current with Get-VMReplication on both hosts"));
             case SUSPENDED -> stopped(side, "replication is paused", RESUME);
             case ERROR -> stopped(side, "Hyper-V reports a replication error", RESUME);
             case RESYNC_REQUIRED -> stopped(side, "a resynchronization is required", RESUME + " -Resynchronize");

@@ -38,7 +38,7 @@ public final class ReplicaRules {
         } else if (replicas.size() > 1 || replicas.get(0).replication().isExtended()) {
             return Optional.of(ReplicaObstacles.extended());
         } else if (vm.spec().isWatched()) {
-            return Optional.of(Obstacles.watched(vm.id()));
+            return Optional.of(ReplicaObstacles.watched(vm.id()));
         }
         Replicas.Standby replica = replicas.get(0);
         ReplicationState state = replica.replication().state();
