@@ -24,7 +24,6 @@ import io.drover.hyperv.HypervHypervisor;
 import io.drover.hyperv.host.DomainControllers;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
-import io.drover.hypervisor.HostManagement;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
 import io.drover.hypervisor.absent.AbsentHypervisor;
@@ -47,19 +46,13 @@ import io.drover.node.port.Irreversible;
 import io.drover.platform.files.LogFile;
 import io.drover.platform.supervision.JavaCommand;
 import io.drover.platform.supervision.Supervisor;
-import io.drover.proto.v1.ClusterServiceGrpc;
 import io.drover.runtime.ensemble.AgentEnsemble;
 import io.drover.runtime.ensemble.OwnServer;
 import io.drover.runtime.ensemble.SelfEviction;
 import io.drover.runtime.guard.GuardProcess;
 import io.drover.runtime.host.HostNetworks;
 import io.drover.runtime.host.HostPower;
-import io.drover.runtime.integrations.FormerBmc;
-import io.drover.runtime.integrations.IntegrationChanges;
-import io.drover.runtime.integrations.IntegrationChecks;
-import io.drover.runtime.integrations.IntegrationFiles;
 import io.drover.runtime.integrations.IntegrationFollower;
-import io.drover.runtime.integrations.IntegrationPeers;
 import io.drover.runtime.maintenance.AgentMaintenance;
 import io.drover.runtime.process.AgentClock;
 import io.drover.runtime.process.Closing;
@@ -227,22 +220,18 @@ final class Agent implements AutoCloseable {
 
         Histories histories =
                 closing.add("histories", new Histories(data.path(), memory.bootId(), archive, access, clock));
-        IntegrationFiles integrationFiles = IntegrationFiles.of(config);
-        Supplier<String> serialNumber =
-                () -> hypervisor.management().map(HostManagement::serialNumber).orElse("");
-        IntegrationPeers peers = new IntegrationPeers(access, integrationFiles.keys(), folder.id(), serialNumber);
-        IntegrationChanges changes = new IntegrationChanges(
-                config,
-                access,
-                new IntegrationChecks(
-                        integrationFiles, peers, () -> Notifications.testMessage(config, clock.instant())),
-                closing.add("integration tests", new Workers("drover-integration-test")));
+        IntegrationWiring integrationWiring =
+                new IntegrationWiring(config, access, folder.id(), hypervisor, closing, clock);
         ClusterServiceServer service = new ClusterServiceServer(
-                access, new EventFeed(config.node(), journal, archive, clock), histories.queries(), changes, clock);
+                access,
+                new EventFeed(config.node(), journal, archive, clock),
+                histories.queries(),
+                integrationWiring.changes(),
+                clock);
         List<BindableService> services = new ArrayList<>(List.of(
                 service,
                 histories,
-                peers,
+                integrationWiring.peers(),
                 new ReportServer(node),
                 LeaseWiring.serve(config, lease, networks, tls, reasons, closing),
                 new EnsembleServiceServer(context -> ensemble.thenCompose(own -> own.force(context))),
@@ -329,13 +318,8 @@ final class Agent implements AutoCloseable {
                 metrics.fencing(),
                 (target, sender) -> notifications.start(coordination, target, sender),
                 security.map(AgentTls::logins));
-        integrations.complete(new IntegrationFollower(integrationFiles, peers, users, clock));
         closing.add("node", node);
-        FormerBmc formerBmc = new FormerBmc(
-                config.node(),
-                serialNumber,
-                request -> StatusPages.call(service, ClusterServiceGrpc.getRemoveIntegrationMethod(), request));
-        follow(integrations.join(), formerBmc, node, clock);
+        integrations.complete(integrationWiring.follow(users, service, node));
         node.start();
         closing.add("loop watch", new EventLoop("drover-loop-watch", clock, Thread.NORM_PRIORITY))
                 .every(
@@ -360,20 +344,6 @@ final class Agent implements AutoCloseable {
             lookups.every(LOOK_UP_EVERY, lookUp);
         }
         notifications.start(coordination, closing);
-    }
-
-    private void follow(IntegrationFollower integrations, FormerBmc formerBmc, AgentNode node, InstantSource clock) {
-        closing.<AutoCloseable>add("integrations", integrations::stop);
-        EventLoop thread =
-                closing.add("integration follower", new EventLoop("drover-integrations", clock, Thread.NORM_PRIORITY));
-        thread.execute(integrations::poll);
-        thread.every(IntegrationFollower.POLL_EVERY, integrations::poll);
-        thread.every(IntegrationFollower.POLL_EVERY, formerBmc::poll);
-        node.node()
-                .tellSettingsTo(settings -> thread.execute(() -> {
-                    integrations.settingsAre(settings);
-                    formerBmc.integrationsAre(settings.integrations());
-                }));
     }
 
     private static EventJournal journal(AgentConfig config, InstantSource clock) {
