@@ -5,6 +5,7 @@ import io.drover.model.report.CopyReport;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
@@ -172,7 +173,10 @@ final class GuestMatch {
                     && !found.hasOtherFilesThan(record.spec());
         }
         if (!found.hasOtherFilesThan(record.spec())) {
-            return true;
+            // A former primary may have the same path as its replica, each on its own host's disk.
+            return !isConflicting
+                    || isNamed
+                    || !record.spec().traits().mobilityLimits().contains(MobilityLimit.LOCAL_FILES);
         }
         boolean isInMemory = found.state().isInMemory();
         boolean isOwn = state == State.IDENTIFIED && presence.isOwn();

@@ -12,6 +12,7 @@ import io.drover.model.report.NodeReportBuilder;
 import io.drover.model.report.PollReport;
 import io.drover.model.report.ResourceReport;
 import io.drover.model.report.ShareReach;
+import io.drover.model.vm.Replication;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -59,11 +60,11 @@ final class ReportGist {
     }
 
     private static AbilityReport of(AbilityReport said) {
-        // No decision depends on the facts for estimates, and those on replication can wait for the next round.
+        // No decision depends on the facts for estimates.
         HostAbilities host = said.host()
                 .with()
                 .failover(FailoverFacts.UNKNOWN)
-                .replications(Map.of())
+                .replications(withoutTimes(said.host().replications()))
                 .build();
         if (host.shares().isEmpty() && host.localFolder().isEmpty()) {
             return said.withHost(host);
@@ -73,6 +74,19 @@ final class ReportGist {
         Optional<LocalFolder> folder =
                 host.localFolder().map(local -> new LocalFolder(local.path(), inSteps(local.free())));
         return said.withHost(host.withShares(shares).withLocalFolder(folder));
+    }
+
+    private static Map<String, Replication> withoutTimes(Map<String, Replication> said) {
+        if (said.isEmpty()) {
+            return said;
+        }
+        Map<String, Replication> copies = new HashMap<>(said);
+        copies.replaceAll((guid, copy) -> copy.with()
+                .age(Optional.empty())
+                .arrivedAt(Optional.empty())
+                .dataAge(Optional.empty())
+                .build());
+        return copies;
     }
 
     private static long inSteps(long bytes) {
