@@ -70,7 +70,9 @@ final class ReplicaClusters {
                     Optional.of(hosts.get(owner)),
                     dice.chance(0.9),
                     Optional.of(new ClusterPlan.Replica(
-                            hosts.get(replica), START_ACTIONS.get(dice.below(START_ACTIONS.size()))))));
+                            hosts.get(replica),
+                            START_ACTIONS.get(dice.below(START_ACTIONS.size())),
+                            dice.chance(0.4)))));
         }
         if (hasThirdVoter && dice.chance(0.15)) {
             // For a highly available VM, the cluster powers hosts off and on by itself.

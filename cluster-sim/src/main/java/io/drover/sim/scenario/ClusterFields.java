@@ -102,7 +102,8 @@ final class ClusterFields {
                         ScenarioValues.constant(
                                 new StartAction[] {StartAction.NOTHING, StartAction.START_IF_RUNNING, StartAction.START
                                 }),
-                        StartAction.START_IF_RUNNING));
+                        StartAction.START_IF_RUNNING),
+                Field.flag("samePath"));
         return new Field<>(
                 section -> section.has("replica") ? Optional.of(replica.read(section)) : Optional.empty(),
                 (value, out) -> value.ifPresent(present -> replica.write(present, out)));

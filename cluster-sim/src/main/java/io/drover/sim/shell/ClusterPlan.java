@@ -129,8 +129,12 @@ public record ClusterPlan(
         }
     }
 
-    /** A VM's Hyper-V replica. Both copies are on their hosts' own disks, and begin with the same start action. */
-    public record Replica(NodeId host, StartAction startAction) {}
+    /**
+     * A VM's Hyper-V replica. Both copies are on their hosts' own disks, and begin with the same start action.
+     *
+     * @param hasSamePath whether both hosts use the same folder name
+     */
+    public record Replica(NodeId host, StartAction startAction, boolean hasSamePath) {}
 
     public ClusterPlan {
         nodes = List.copyOf(nodes);

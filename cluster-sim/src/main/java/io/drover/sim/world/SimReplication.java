@@ -41,12 +41,11 @@ public final class SimReplication {
     }
 
     /** Registers a VM that is off, and its replica. Returns the VM with its local files. */
-    public VmSpec add(VmSpec vm, NodeId primaryHost, NodeId replicaHost, StartAction action) {
+    public VmSpec add(VmSpec vm, NodeId primaryHost, NodeId replicaHost, StartAction action, boolean hasSamePath) {
         if (sides.isEmpty()) {
             world.ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::follow));
         }
-        // A replica that was seeded from an imported VM may have the primary's path.
-        String folder = dice.chance(0.25) ? "VMs" : "Replicas";
+        String folder = hasSamePath ? "VMs" : "Replicas";
         ReplicaSide primary =
                 new ReplicaSide(world.machine(primaryHost).hypervisor(), vm, "VMs", ReplicationRole.PRIMARY, action);
         ReplicaSide replica =

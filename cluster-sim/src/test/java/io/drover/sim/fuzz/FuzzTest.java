@@ -61,6 +61,7 @@ class FuzzTest {
         Map.of(Profile.PLANS, 60, Profile.SHARES, 10, Profile.OUTSIDER, 10, Profile.HARM, 40, Profile.FILES, 30)
                 .forEach((profile, seeds) -> tally.add(play(profile, 1, seeds)));
         tally.add(play(Profile.SLOW, 1, 20));
+        tally.add(play(Profile.REPLICAS, 1, 10));
 
         assertThat(tally.byCheck())
                 .allSatisfy((check, judged) -> assertThat(judged).as(check).isPositive());

@@ -58,6 +58,20 @@ class PlantedMistakesTest {
     private static Stream<Arguments> mistakesInFencing() {
         return Stream.of(
                 mistake(
+                        "a VM fails over to its replica although its host has just rejoined",
+                        "engine.coordinator.scheduling.operations.ReplicaFailoverSteps",
+                        "Set.of(source, target)",
+                        "Set.of(target)",
+                        Profile.REPLICAS,
+                        200),
+                mistake(
+                        "an expired lease lets a VM fail over to its replica",
+                        "engine.coordinator.scheduling.targets.ReplicaRules",
+                        "!PowerReadings.isOffNow(host, view)",
+                        "false",
+                        Profile.REPLICAS,
+                        60),
+                mistake(
                         "a host that is off keeps its handles",
                         RULE,
                         "true, HandleLimit.UNLIMITED",
