@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.drover.model.NodeId;
+import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultGroup;
@@ -16,6 +17,7 @@ import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -71,10 +73,10 @@ final class Headline {
                 .put("vmCount", vms.size());
         vms.stream().sorted(NameOrder::compare).limit(Summaries.NAMES_LISTED).forEach(cause.putArray("vms")::add);
         lead.nodes().stream().map(NodeId::value).forEach(cause.putArray("nodes")::add);
-        // What keeps VMs down is not folded away.
+        // What keeps VMs down is not folded away. A VM that only waits for another does not show the reason.
         Optional<Fault> waiting = group.all()
                 .filter(problem -> problem.kind() == FaultKind.VM_DOWN)
-                .findFirst();
+                .min(Comparator.comparing(problem -> problem.cause() == Cause.DEPENDENCY));
         waiting.ifPresent(problem -> cause.put("why", problem.text()));
         List<Fault> folded = group.all()
                 .filter(problem -> !waiting.equals(Optional.of(problem)))

@@ -33,12 +33,13 @@ function summary(snapshot, operation) {
 const steps = (operation) =>
   table(
     `Steps of ${operation.id}`,
-    ["VM", "State", ...(isOfReplicas(operation) ? ["Replica on"] : ["Migration", "Blackout"]), "Duration", "Note"],
+    ["VM", "State", ...(isOfReplicas(operation) ? ["Replica on"] : ["Migration", "Blackout", "Duration"]), "Note"],
     operation.steps.map((step) => [
       vmLink(step.vm),
       state(step.state),
-      ...(isOfReplicas(operation) ? [step.target] : [[step.source, step.target].filter(Boolean).join(" → "), duration(step.blackout)]),
-      duration(step.duration),
+      ...(isOfReplicas(operation)
+        ? [step.target]
+        : [[step.source, step.target].filter(Boolean).join(" → "), duration(step.blackout), duration(step.duration)]),
       plain(step.message + (advice(step.remedy) && `. To do: ${step.remedy}`)),
     ]),
   );

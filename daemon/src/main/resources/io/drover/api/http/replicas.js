@@ -33,7 +33,7 @@ export function failOverButton(scope) {
     object: "node" in scope ? `the VMs of ${scope.node} to their replicas` : `${scope.vms[0]} to its replica`,
     text: "node" in scope ? "Fail over to replicas" : "Fail over to replica",
     method: "FailOverReplicas",
-    about: "A replica lacks the writes that had not reached it. Drover leaves the old copy's files alone, and does not start it again.",
+    about: "Writes that were not replicated are lost. Drover keeps the old copy, but does not start it again.",
     /** @param {Answer} answer */
     present: ({ replicas }) => failoverPreview(replicas, remedy),
   };
