@@ -24,7 +24,7 @@ const environment = { ...process.env, DROVER_JAVA_OPTS: `-Duser.home=${home}`, D
 export const complaints = [];
 export let page;
 let browser;
-const ownAgents = [];
+const ownAgents = new Map();
 
 /** Returns what a command prints as JSON. A status exits with 1 while the cluster is degraded. */
 export const drover = (...args) =>
@@ -34,32 +34,36 @@ export const drover = (...args) =>
     ),
   );
 
-/** Starts three hosts and returns the addresses of their web UIs. */
+/** Starts three hosts, unless an option says otherwise, and returns the addresses of their web UIs. */
 export async function startCluster(...options) {
-  const { pages } = await drover("local", "up", "--nodes=3", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
+  const { pages } = await drover("local", "up", `--directory=${CLUSTER}`, "--base-port=0", "--start-timeout=4m", ...options);
   await drover("config", "set", "lease.blip=10s", "failover.suspectAfter=10s");
   return pages;
 }
 
 const configOf = (node) => join(CLUSTER, node + ".yaml");
+const pidOf = (node, server) => parseInt(readFileSync(join(CLUSTER, node, server, "server.pid"), "ascii"), 10);
 
-/** Ends an agent that `drover local up` has started, and waits until it is gone. */
+/** Ends an agent and waits until it is gone. */
 export async function endAgent(node, signal) {
-  const { pid } = (await drover("local", "status")).find((agent) => agent.node === node);
+  const { pid } = ownAgents.get(node) ?? (await drover("local", "status")).find((agent) => agent.node === node);
   process.kill(pid, signal);
   await eventually(() => assert.throws(() => process.kill(pid, 0)));
 }
 
 /** Kills a node's agent and its watchdog process, which would renew the lease for another minute. */
 export async function killNode(node) {
-  const guard = parseInt(readFileSync(join(CLUSTER, node, "guard", "server.pid"), "ascii"), 10);
+  const guard = pidOf(node, "guard");
   process.kill(guard, "SIGSTOP");
   await endAgent(node, "SIGKILL");
   process.kill(guard, "SIGKILL");
 }
 
+/** Kills a node's ZooKeeper server, which outlives its agent. */
+export const killZooKeeper = (node) => process.kill(pidOf(node, "zookeeper"), "SIGKILL");
+
 export function startAgent(node) {
-  ownAgents.push(spawn(program("drover"), ["agent", "--config", configOf(node)], { env: environment, stdio: "ignore" }));
+  ownAgents.set(node, spawn(program("drover"), ["agent", "--config", configOf(node)], { env: environment, stdio: "ignore" }));
 }
 
 /** Restarts a node's agent with update commands that have nothing to do. */

@@ -53,11 +53,18 @@ async function ask(request, method) {
 /** Sends a request of docs/design/hyperv.md to the emulator. */
 export const emulate = (request, parameters) => ask(`${request}?${new URLSearchParams(parameters)}`, "POST");
 
-/** Returns the names of the VMs that are registered on a host, in any state. */
-export async function registeredOn(host) {
-  const lines = (await ask("states", "GET")).split("\n").map((line) => line.split(" "));
-  return lines.filter(([name]) => name === host.toUpperCase()).map((words) => words.slice(3).join(" "));
+/** Returns one of the emulator's reports as text. */
+export const report = (name) => ask(name, "GET");
+
+/** Returns the VMs that are registered on a host, each with its state and the time at which that began. */
+export async function vmsOn(host) {
+  const lines = (await report("states")).split("\n").map((line) => line.split(" "));
+  return lines
+    .filter(([name]) => name === host.toUpperCase())
+    .map(([, state, since, ...name]) => ({ name: name.join(" "), state, since: new Date(since) }));
 }
+
+export const registeredOn = async (host) => (await vmsOn(host)).map((vm) => vm.name);
 
 export async function createEstate() {
   for (const [host, vms] of Object.entries(ESTATE)) {

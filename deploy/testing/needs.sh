@@ -148,7 +148,7 @@ needs_of() { # PART
             needs_node
             needs chromium chromium
             ;;
-        situations)
+        situations | replicas)
             needs_node
             needs chromium chromium
             ;;

@@ -7,8 +7,8 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
-    printf '%s\n' extended search clusters samba page situations login scripts procedures-hosts procedures-vms \
-        quickstart quickstart-hyperv
+    printf '%s\n' extended search clusters samba page situations replicas login scripts procedures-hosts \
+        procedures-vms quickstart quickstart-hyperv
     upgrade_parts | sed -n '$p'
 }
 
@@ -43,6 +43,7 @@ parts_for_paths() {
             "$main"/*Codec.java | "$main"/coordination/codec/* | proto/src/*) echo "$upgrade" ;;
             "$main"/coordination/ensemble/*) echo damage ;;
             "$main"/hypervisor/qemu/* | "$main"/fencing/*) echo extended ;;
+            "$main"/*/Replica[A-Z]*.java | */replica*.js) echo replicas ;;
             daemon/src/main/resources/*.js | deploy/page/*) echo page ;;
             deploy/windows/* | deploy/bin/*) echo scripts ;;
             deploy/linux/* | deploy/systemd/* | deploy/java/* | deploy/package) echo packages ;;
@@ -220,6 +221,7 @@ run_part() { # PART
         soak) run_soak ;;
         page) build && deploy/check-page ;;
         situations) build && deploy/check-page --situations && deploy/check-page --replace ;;
+        replicas) build && deploy/check-page --replicas ;;
         login) build && deploy/check-page --login && deploy/check-page --integrations ;;
         scripts) build && run_scripts ;;
         procedures-*) build && deploy/check-procedures "${1#procedures-}" ;;
