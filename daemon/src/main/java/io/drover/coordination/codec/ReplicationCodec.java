@@ -62,7 +62,8 @@ public final class ReplicationCodec {
     static io.drover.proto.v1.ReplicaRecord toProto(ReplicaRecord replica) {
         var message = io.drover.proto.v1.ReplicaRecord.newBuilder()
                 .setStartAction(replica.startAction().label())
-                .setFailoverPending(replica.isFailoverPending());
+                .setFailoverPending(replica.isFailoverPending())
+                .setOldCopyMayStart(replica.mayOldCopyStart());
         replica.lastTest().ifPresent(test -> message.setLastTest(toProto(test)));
         return message.build();
     }
@@ -71,7 +72,8 @@ public final class ReplicationCodec {
         return new ReplicaRecord(
                 startAction(message.getStartAction()),
                 message.getFailoverPending(),
-                message.hasLastTest() ? Optional.of(fromProto(message.getLastTest())) : Optional.empty());
+                message.hasLastTest() ? Optional.of(fromProto(message.getLastTest())) : Optional.empty(),
+                message.getOldCopyMayStart());
     }
 
     public static io.drover.proto.v1.ReplicaTest toProto(ReplicaRecord.TestResult test) {

@@ -38,6 +38,10 @@ public final class FaultCatalog {
                     + " pause its own highly available VMs and start none. Add a witness on any third machine:"
                     + " drover node token NAME";
 
+    /** What to do about a host on which Hyper-V may start VMs that have failed over to their replicas. */
+    public static final String KEEP_OLD_COPIES_OFF = "disconnect that host from the network before you switch it on,"
+            + " then run there for each such VM: Stop-VM -TurnOff, and Set-VM -AutomaticStartAction Nothing";
+
     static final String CHECK_STORAGE = "check the file server, and the network between it and the hosts";
     static final String GRANT_ACCESS = "give the agents' account full control of the share and of its folders";
 
@@ -404,6 +408,8 @@ public final class FaultCatalog {
                 "start the host and its agent; if it is lost, "
                         + failOverReplicas(
                                 fault.kind() == FaultKind.FAILOVER ? Summaries.names(fault.nodes()) : subject);
+            case KEEP_OLD_COPIES_OFF ->
+                "Hyper-V may start the old copies of VMs that have failed over, so " + KEEP_OLD_COPIES_OFF;
             case CHECK_HOST ->
                 "check its network and its agent; if you know that it is off: drover node confirm-dead " + subject
                         + " --reason TEXT";

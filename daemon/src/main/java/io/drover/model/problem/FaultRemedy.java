@@ -55,6 +55,8 @@ public enum FaultRemedy implements Labelled {
     START_HOST,
     /** Start the host, or else fail its VMs over to their replicas. */
     FAIL_OVER_REPLICAS,
+    /** Start the host without its network, because Hyper-V may start the old copies of VMs that have failed over. */
+    KEEP_OLD_COPIES_OFF,
 
     /** Restart the host's agent, or switch the host off and confirm that. */
     RESTART_AGENT,

@@ -11,13 +11,19 @@ import java.util.Optional;
  * @param startAction that of the primary copy, whose host cannot be asked once it has failed
  * @param isFailoverPending whether the replica has been chosen, and Hyper-V has yet to fail over to it. The VM is
  *     {@linkplain Phase.Stopped stopped} on the replica's host meanwhile
+ * @param mayOldCopyStart whether Hyper-V may start the copy that the last failover left behind when its host boots
  */
 @RecordBuilder
-public record ReplicaRecord(StartAction startAction, boolean isFailoverPending, Optional<TestResult> lastTest)
+public record ReplicaRecord(
+        StartAction startAction, boolean isFailoverPending, Optional<TestResult> lastTest, boolean mayOldCopyStart)
         implements ReplicaRecordBuilder.With {
-    public static final ReplicaRecord NONE = new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty());
-    public static final ReplicaRecord FAILOVER_PENDING = new ReplicaRecord(StartAction.UNKNOWN, true, Optional.empty());
+    public static final ReplicaRecord NONE = new ReplicaRecord(StartAction.UNKNOWN, false, Optional.empty(), false);
 
     /** How a test failover ended, and when by the coordinator's clock. */
     public record TestResult(OperationId operation, Instant at, boolean hasPassed) {}
+
+    /** Returns the record from the moment at which the replica is chosen. */
+    public ReplicaRecord failingOver() {
+        return new ReplicaRecord(StartAction.UNKNOWN, true, Optional.empty(), startAction != StartAction.NOTHING);
+    }
 }

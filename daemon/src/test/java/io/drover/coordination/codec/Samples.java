@@ -167,7 +167,7 @@ final class Samples {
                 Optional.empty(),
                 false,
                 new ReplicaRecord(
-                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true))));
+                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true)), true));
     }
 
     static VmRecord givenUpVm() {

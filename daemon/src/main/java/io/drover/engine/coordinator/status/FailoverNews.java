@@ -2,7 +2,6 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -11,7 +10,6 @@ import io.drover.model.problem.Cause;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
-import io.drover.model.problem.FaultRemedy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
@@ -67,8 +65,10 @@ final class FailoverNews {
         }
         vms.removeIf(vm -> vm.desired() == DesiredState.OFF);
         Fault news = FaultCatalog.failover(host.id(), isDown, last, outcome(vms, conditions));
-        return isDown && Replicas.canRecoverAny(view, host.id())
-                ? news.withRemedy(FaultRemedy.FAIL_OVER_REPLICAS)
+        return isDown
+                ? NodeProblems.remedyWithReplicas(host.id(), view)
+                        .map(news::withRemedy)
+                        .orElse(news)
                 : news;
     }
 

@@ -19,6 +19,7 @@ import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.WindowsCluster;
@@ -79,13 +80,25 @@ final class NodeProblems {
         if (cause == Cause.HOST_MAY_BE_RUNNING) {
             return Optional.of(fault.withRemedy(FaultRemedy.RESTART_AGENT));
         }
-        if (state == NodeState.DOWN && Replicas.canRecoverAny(view, node.id())) {
-            return Optional.of(fault.withRemedy(FaultRemedy.FAIL_OVER_REPLICAS));
+        Optional<FaultRemedy> ofReplicas =
+                state == NodeState.DOWN ? remedyWithReplicas(node.id(), view) : Optional.empty();
+        if (ofReplicas.isPresent()) {
+            return ofReplicas.map(fault::withRemedy);
         }
         if (!node.record().openFaults().isEmpty() && state != NodeState.QUARANTINED) {
             return Optional.of(fault.withRemedy(FaultRemedy.CLEAR_FAULTS));
         }
         return Optional.of(state == NodeState.DOWN ? fault.withRemedy(FaultRemedy.START_HOST) : fault);
+    }
+
+    /** Returns the remedy for a host that is down, if it has or had replicated VMs. Simply starting it can be harmful then. */
+    static Optional<FaultRemedy> remedyWithReplicas(NodeId host, ClusterView view) {
+        if (view.vms().unsettled().stream()
+                .anyMatch(vm -> vm.replica().mayOldCopyStart()
+                        && vm.copyOn(host).filter(OtherCopy::isRejected).isPresent())) {
+            return Optional.of(FaultRemedy.KEEP_OLD_COPIES_OFF);
+        }
+        return Replicas.canRecoverAny(view, host) ? Optional.of(FaultRemedy.FAIL_OVER_REPLICAS) : Optional.empty();
     }
 
     private static Cause cause(NodeView node, NodeState state, ClusterView view) {

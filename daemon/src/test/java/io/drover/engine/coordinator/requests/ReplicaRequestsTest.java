@@ -18,8 +18,10 @@ import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.problem.RefusalCode;
@@ -162,6 +164,23 @@ class ReplicaRequestsTest {
                 .singleElement()
                 .asString()
                 .contains("drover replica failover --node hv1");
+    }
+
+    private List<FaultRemedy> remediesAfterFailoverOf(VmSpec vm) {
+        cluster.begin(new Request.FailOverReplicas(Requests.ADMIN, List.of(vm.id()), Optional.empty(), false));
+        cluster.ticks(2);
+        return Diagnosis.of(cluster.view(), Validation.NONE, any -> Optional.empty()).problems().stream()
+                .filter(problem -> problem.kind() == FaultKind.NODE_DOWN)
+                .map(Fault::remedy)
+                .toList();
+    }
+
+    @Test
+    void theStatusWarnsAgainstStartingAHostWithAnUnpreparedOldCopy() {
+        loseHostAndConfirm();
+
+        assertThat(remediesAfterFailoverOf(APP)).containsExactly(FaultRemedy.FAIL_OVER_REPLICAS);
+        assertThat(remediesAfterFailoverOf(DB)).containsExactly(FaultRemedy.KEEP_OLD_COPIES_OFF);
     }
 
     @Test

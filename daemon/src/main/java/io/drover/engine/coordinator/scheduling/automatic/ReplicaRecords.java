@@ -8,12 +8,11 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.settings.FeatureLevel;
-import io.drover.model.vm.ReplicaRecord;
 import io.drover.model.vm.Replication;
 import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 
-/** Keeps each VM's {@link ReplicaRecord} in line with the reports of its host. This needs no operation, so a failover outlasts its own. */
+/** Keeps each VM's {@link VmRecord#replica} in line with the reports of its host. This needs no operation, so a failover outlasts its own. */
 public final class ReplicaRecords {
     private ReplicaRecords() {}
 
@@ -41,7 +40,7 @@ public final class ReplicaRecords {
                     .ifPresent(action -> round.put(vm.withReplica(vm.replica().withStartAction(action))));
         } else if (hasFailedOver(vm, host)) {
             round.put(
-                    vm.withReplica(ReplicaRecord.NONE),
+                    vm.withReplica(vm.replica().withIsFailoverPending(false)),
                     Reason.of(Severity.INFO, EventKind.VM, vm.id(), "has failed over to its replica on " + host.id())
                             .on(host.id()));
         }

@@ -70,7 +70,7 @@ public final class CopyChoices {
                 .map(copy -> copy.node().equals(old) ? copy.in(OtherCopy.State.OUTDATED, view.now()) : copy)
                 .toList();
         return next.withOtherCopies(copies)
-                .withReplica(ReplicaRecord.FAILOVER_PENDING)
+                .withReplica(vm.replica().failingOver())
                 .stopped(target);
     }
 

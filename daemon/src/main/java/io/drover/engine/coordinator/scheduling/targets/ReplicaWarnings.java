@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.ProtectionLevel;
@@ -68,8 +69,7 @@ final class ReplicaWarnings {
 
     private static String precaution(ClusterView view, VmSpec vm, NodeId host) {
         if (!Reports.isHeard(view, host)) {
-            return "disconnect that host from the network before you switch it on, then run there for each such VM:"
-                    + " Stop-VM -TurnOff, and Set-VM -AutomaticStartAction Nothing";
+            return FaultCatalog.KEEP_OLD_COPIES_OFF;
         } else if (!vm.prepareReplica()) {
             return "to prevent that, set prepareReplica=true for the VM";
         }
