@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.operation.Operation;
@@ -25,15 +26,17 @@ public final class ReplicaOrders {
     public static List<ReplicaOrder> due(VmIndex vms, Collection<Operation> operations, NodeReport report) {
         Optional<NodeId> node = Optional.of(report.node());
         List<ReplicaOrder> orders = new ArrayList<>();
+        List<VmRecord> failingOver = new ArrayList<>();
         for (VmRecord vm : vms.unsettled()) {
             if (vm.replica().isFailoverPending()) {
                 if (vm.phase().node().equals(node) && !vm.isBlockedByCopy()) {
-                    orders.add(ReplicaOrder.failOver(vm.spec()));
+                    failingOver.add(vm);
                 }
             } else if (needsPreparation(vm, report)) {
                 orders.add(ReplicaOrder.prepare(vm.spec()));
             }
         }
+        StartOrder.sorted(failingOver).forEach(vm -> orders.add(ReplicaOrder.failOver(vm.spec())));
         for (Operation operation : operations) {
             if (operation.kind() == OperationKind.REPLICA_TEST
                     && !operation.state().isFinal()) {

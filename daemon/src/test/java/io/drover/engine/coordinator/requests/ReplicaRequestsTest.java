@@ -241,7 +241,7 @@ class ReplicaRequestsTest {
                 .containsExactly(StepState.FAILED, StepState.CANCELLED);
         assertThat(VmStates.of(cluster.vm("db"), cluster.view()).cause()).isEqualTo(Cause.REPLICA_FAILOVER);
         assertThat(cluster.refused(Requests.start("db")).why()).contains("it is suspended");
-        assertThat(orders("hv2")).containsExactlyInAnyOrder(ReplicaOrder.failOver(DB), ReplicaOrder.failOver(APP));
+        assertThat(orders("hv2")).containsExactly(ReplicaOrder.failOver(DB), ReplicaOrder.failOver(APP));
     }
 
     @Test

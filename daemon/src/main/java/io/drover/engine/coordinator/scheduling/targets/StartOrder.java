@@ -185,7 +185,7 @@ public final class StartOrder {
     }
 
     /** Sorts VMs by importance, except that each comes after those of them that it starts after. */
-    static List<VmRecord> sorted(List<VmRecord> vms) {
+    public static List<VmRecord> sorted(List<VmRecord> vms) {
         Map<VmId, VmRecord> left = new LinkedHashMap<>();
         vms.stream()
                 .sorted(Comparator.comparing(VmRecord::spec, VmSpec.MOST_IMPORTANT_FIRST))
