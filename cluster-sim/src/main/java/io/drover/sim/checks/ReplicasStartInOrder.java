@@ -8,6 +8,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
+import io.drover.sim.world.ReplicaSide;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +41,11 @@ final class ReplicasStartInOrder extends Invariant {
         } else if (host != null && before.phase() instanceof Phase.Stopped && vm.phase() instanceof Phase.Assigned) {
             for (VmId needed : vm.spec().startAfter()) {
                 judges();
-                if (host.equals(recovering.get(needed))) {
+                // An old copy that Hyper-V has started is a conflict, even if the write that says so has yet to
+                // succeed.
+                boolean runsAsOldCopy =
+                        cluster.world().replication().sides(needed).stream().anyMatch(ReplicaSide::isRunning);
+                if (host.equals(recovering.get(needed)) && !runsAsOldCopy) {
                     broken(vm.id() + " is assigned to " + host + " before " + needed + " has run there");
                 }
             }
