@@ -231,7 +231,12 @@ class LeaseServiceTest {
     void answerIsAwaitedForAsLongAsTheLeaseLasts() throws Exception {
         server.shutdownNow().awaitTermination();
         Duration expected = Duration.ofMillis(200);
-        server = serve(0, CompletableFuture.delayedExecutor(9 * expected.toMillis(), TimeUnit.MILLISECONDS));
+        // One call can take several tasks, which must not each be delayed.
+        CompletableFuture<Void> isAwake = new CompletableFuture<>();
+        server = serve(0, task -> {
+            var unused = isAwake.completeOnTimeout(null, 9 * expected.toMillis(), TimeUnit.MILLISECONDS)
+                    .thenRunAsync(task);
+        });
         var request = new VoterCalls.Request(
                 B, 1, 1, LeaseTerms.DEFAULTS.duration(), false, Optional.empty(), RenewalNote.NONE);
 
