@@ -83,13 +83,16 @@ class HypervReplicaFailoverTest {
                 .isEqualTo(3);
     }
 
-    private void forceQuorum() {
+    private void forceQuorum() throws Exception {
         // ZooKeeper serves for a moment after the crash.
         await().atMost(Lab.LIMIT)
                 .untilAsserted(
                         () -> assertThat(cluster.tryRun("quorum force --reason unplugged --dry-run --timeout=10s")
                                         .all())
                                 .contains("ZooKeeper to continue without"));
+        var refusal = cluster.tryRun("replica failover --node node1 --yes --timeout=10s");
+        assertThat(refusal.code()).as(refusal.all()).isEqualTo(4);
+        assertThat(refusal.all()).contains("drover quorum force");
         // On a busy machine, the server restarts so slowly that the command asks to be run again.
         cluster.until(Duration.ofMinutes(3), () -> cluster.run("quorum force --reason unplugged --yes --timeout=2m"));
     }
