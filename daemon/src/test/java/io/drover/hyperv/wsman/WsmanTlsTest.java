@@ -115,8 +115,14 @@ class WsmanTlsTest {
 
     @Test
     void aHostThatDoesNotSpeakTlsIsAFailureOfTls() throws Exception {
+        Thread host;
         try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            Thread host = new Thread(() -> answerInTheClear(listener));
+            host = new Thread(() -> {
+                // Java's client sometimes reports only a lost connection, and the session then connects again.
+                while (!listener.isClosed()) {
+                    answerInTheClear(listener);
+                }
+            });
             host.start();
             try (WsmanSession session = WsmanSession.of(WsmanSettings.of(
                     URI.create("https://localhost:" + listener.getLocalPort() + "/wsman"),
@@ -126,8 +132,8 @@ class WsmanTlsTest {
                 assertThat(failure.kind()).isEqualTo(Kind.TLS);
                 assertThat(failure.isOutcomeUnknown()).isFalse();
             }
-            host.join();
         }
+        host.join();
     }
 
     private static void answerInTheClear(ServerSocket listener) {
