@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.SignsOfLife;
 import io.drover.engine.coordinator.view.StartSlots;
+import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.lease.Drift;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -77,6 +78,8 @@ public final class EvidenceCollector {
     private Optional<Instant> votersKnownSince = Optional.empty();
     private Optional<Instant> leaseKnownSince = Optional.empty();
     private Optional<Instant> cutOffAt = Optional.empty();
+    private Optional<Instant> rebootEndedAt = Optional.empty();
+    private boolean wasBackFromReboot;
     private Drift drift = new Drift(0);
 
     /** The latest findings; null once a response has outdated them. */
@@ -164,6 +167,7 @@ public final class EvidenceCollector {
         ordersEnd.values().removeIf(end -> !end.isAfter(view.now()));
         noteLeases(view);
         noteStarts(view);
+        noteReboot(view);
         return view.with()
                 .fencingEvidence(fencingEvidence)
                 .findings(findings(view))
@@ -246,6 +250,15 @@ public final class EvidenceCollector {
         without.forEach(node -> leaselessSince.putIfAbsent(node, view.now()));
     }
 
+    private void noteReboot(ClusterView view) {
+        boolean isBack =
+                view.nodes().values().stream().anyMatch(node -> new UpdatedHost(view, node).isBackFromReboot());
+        if (isBack && !wasBackFromReboot) {
+            rebootEndedAt = Optional.of(view.now());
+        }
+        wasBackFromReboot = isBack;
+    }
+
     private void noteStarts(ClusterView view) {
         Map<VmId, Starting> next = new HashMap<>();
         for (VmRecord vm : view.vms().unsettledOrAbsent()) {
@@ -284,6 +297,7 @@ public final class EvidenceCollector {
                 votersKnownSince,
                 leaseKnownSince,
                 cutOffAt,
+                rebootEndedAt,
                 votersOnDisk,
                 ended(view.now()),
                 health.seen(view));

@@ -32,6 +32,7 @@ import java.util.TreeSet;
  * @param leaseKnownSince since when every node that is not gone has reported using the current lease terms; empty while
  *     some do not
  * @param cutOffAt the last time this coordinator's node had no lease and could not hear the voters; empty if never
+ * @param rebootEndedAt when a host last returned from the reboot of a rolling update; empty if none has
  * @param votersOnDisk the newest voter set version each voter has reported having on disk; 0 if it reported none
  * @param revocations for each voter, the highest revoked incarnation of each node that it has reported having on disk,
  *     once its last promise to that node has expired
@@ -53,6 +54,7 @@ public record Findings(
         Optional<Instant> votersKnownSince,
         Optional<Instant> leaseKnownSince,
         Optional<Instant> cutOffAt,
+        Optional<Instant> rebootEndedAt,
         SortedMap<NodeId, Long> votersOnDisk,
         SortedMap<NodeId, SortedMap<NodeId, Long>> revocations,
         HealthFindings health) {
@@ -70,6 +72,7 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>(),
             Set.of(),
+            Optional.empty(),
             Optional.empty(),
             Optional.empty(),
             Optional.empty(),

@@ -20,8 +20,11 @@ import java.util.stream.Collectors;
  *     the proof has to wait for the end of its lease anyway
  */
 public record Suspicion(NodeId node, String why, boolean isDue) {
-    /** How long hosts may be late after an outage of all hosts. A port without rapid spanning tree takes up to 50 s. */
+    /** How long hosts may be late after an outage of all hosts. */
     private static final Duration LATE_HOSTS = Duration.ofSeconds(90);
+
+    /** How long a switch port without rapid spanning tree may take to forward. */
+    private static final Duration LATE_PORTS = Duration.ofSeconds(50);
 
     /**
      * Returns why a node is suspected, or empty if it is not. A node is suspected if it has shown no sign of life for
@@ -118,11 +121,26 @@ public record Suspicion(NodeId node, String why, boolean isDue) {
         Duration settling = view.settings().lease().duration().multipliedBy(2);
         boolean wasBack =
                 SignsOfLife.last(node, view).filter(at -> !at.isBefore(ended)).isPresent();
-        Duration grace = wasBack ? settling : TimeOrder.longer(settling, LATE_HOSTS);
+        Duration grace =
+                wasBack ? settling : TimeOrder.longer(settling, endedWithReboot(ended, view) ? LATE_PORTS : LATE_HOSTS);
         return view.now().isBefore(ended.plus(grace))
                 ? Optional.of("the coordinator was isolated a moment ago, and gives the other nodes " + seconds(grace)
                         + " to reconnect")
                 : Optional.empty();
+    }
+
+    /**
+     * Returns whether quorum came back together with a host that a rolling update had rebooted. One failed host then
+     * explains the outage. A switch may have restarted instead, so the wait only gets shorter.
+     */
+    private static boolean endedWithReboot(Instant ended, ClusterView view) {
+        return view.findings()
+                .rebootEndedAt()
+                .filter(at -> Duration.between(ended, at)
+                                .abs()
+                                .compareTo(view.settings().lease().duration())
+                        <= 0)
+                .isPresent();
     }
 
     private static boolean isMember(NodeView node) {

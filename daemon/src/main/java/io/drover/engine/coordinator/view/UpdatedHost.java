@@ -59,6 +59,11 @@ public record UpdatedHost(ClusterView view, NodeView host) {
         return pendingReboot().isPresent();
     }
 
+    /** Returns whether the host has returned from its reboot, and the update has yet to resume it. */
+    public boolean isBackFromReboot() {
+        return host.record().isPausedByUpdate() && hasRebooted().orElse(false);
+    }
+
     /** Returns whether the host is about to reboot, so that a VM started there would lose power. */
     public boolean isRebootOrdered() {
         return pendingReboot()
