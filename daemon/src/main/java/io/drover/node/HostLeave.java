@@ -23,7 +23,7 @@ import java.util.function.Supplier;
  */
 public final class HostLeave {
     /** A partial answer is better than none, and the caller soon asks again. */
-    private static final Duration READ_LIMIT = Duration.ofSeconds(2);
+    static final Duration READ_LIMIT = Duration.ofSeconds(2);
 
     private final NodeId self;
     private final Loop loop;

@@ -410,7 +410,17 @@ public final class Node {
         if (!leaves) {
             handOver.cancel();
         }
-        return leave.leave(leaves).thenApply(left -> new HostLeave.Left(left.vms(), advanceHandOver(left)));
+        return leave.leave(leaves)
+                .thenCompose(left -> advanceHandOver(left)
+                        ? confirmEmpty()
+                        : CompletableFuture.completedFuture(new HostLeave.Left(left.vms(), false)));
+    }
+
+    /** A VM that somebody has moved here or started since the last poll would go off with the host. */
+    private CompletionStage<HostLeave.Left> confirmEmpty() {
+        CompletionStage<Void> polled =
+                keeper == null ? CompletableFuture.completedFuture(null) : keeper.pollNow(HostLeave.READ_LIMIT);
+        return polled.thenApply(done -> guestsToMove()).thenApply(vms -> new HostLeave.Left(vms, vms.isEmpty()));
     }
 
     /** Returns whether the host may go off. */

@@ -57,6 +57,7 @@ class InterruptedUpdateTest {
         "2, HOST_DIES, 2, UPDATING",
         "2, CLUSTER_STOP, 1, UPDATING",
         "3, DISARM, 1, DRAINING",
+        "3, MOVE_BY_HAND, 2, SHUTTING_DOWN",
         "3, HOST_DIES, 2, OFF",
         "3, AGENT_CRASH, 1, UPDATING"
     })

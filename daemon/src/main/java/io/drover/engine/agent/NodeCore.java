@@ -208,6 +208,8 @@ public final class NodeCore {
         } else if (event instanceof NodeEvent.HostLeaves leaves) {
             core.isHostLeaving = leaves.isSo();
             core.allChanged();
+        } else if (event instanceof NodeEvent.PollWanted) {
+            polls.poll();
         } else if (event instanceof NodeEvent.HostBooted booted) {
             core.bootedAt = booted.at();
         } else if (event instanceof NodeEvent.AgentStops) {

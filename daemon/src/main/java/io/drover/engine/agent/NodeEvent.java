@@ -115,6 +115,9 @@ public sealed interface NodeEvent {
     /** Whether the host has announced that it shuts down. It then saves or stops guests by itself. */
     record HostLeaves(boolean isSo) implements NodeEvent {}
 
+    /** The hypervisor is to be polled now, because the last poll is too old for a decision. */
+    record PollWanted() implements NodeEvent {}
+
     /** The agent stops in order, and another will follow. */
     record AgentStops() implements NodeEvent {}
 

@@ -333,6 +333,14 @@ public final class GuestKeeper {
         }
     }
 
+    /** Polls the hypervisor. Completes when the {@link #inventory} has the answer, or else at the time limit. */
+    public CompletionStage<Void> pollNow(Duration limit) {
+        CompletableFuture<Void> done = poll.next();
+        loop.after(limit, () -> done.complete(null));
+        feed(new NodeEvent.PollWanted());
+        return done;
+    }
+
     /** Returns whether the hypervisor has been polled. */
     public boolean hasLooked() {
         return core.hasLooked();

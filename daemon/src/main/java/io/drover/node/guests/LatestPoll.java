@@ -12,6 +12,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -19,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 
 /** Keeps the last successful poll of the hypervisor. Runs on the node's loop, except for the getters. */
@@ -30,10 +32,13 @@ final class LatestPoll {
 
     private final NodeId self;
     private final NodeCore core;
+    private final List<Waiter> waiters = new ArrayList<>();
     private long requestId;
     private Instant requestedAt = Instant.EPOCH;
     private volatile Optional<GuestPoll> latest = Optional.empty();
     private volatile List<GuestPoll> recent = List.of();
+
+    private record Waiter(long lastRequestId, CompletableFuture<Void> answered) {}
 
     LatestPoll(NodeId self, NodeCore core) {
         this.self = self;
@@ -73,6 +78,18 @@ final class LatestPoll {
                 latest.filter(last -> last.at().plus(GAP).isAfter(poll.at())).isEmpty();
         recent = followsGap ? List.of(poll) : List.of(recent.get(0), poll);
         latest = Optional.of(poll);
+        List<Waiter> served = waiters.stream()
+                .filter(waiter -> waiter.lastRequestId != answer.id())
+                .toList();
+        waiters.removeAll(served);
+        served.forEach(waiter -> waiter.answered.complete(null));
+    }
+
+    /** Completes when a poll succeeds that has not been requested yet. */
+    CompletableFuture<Void> next() {
+        CompletableFuture<Void> answered = new CompletableFuture<>();
+        waiters.add(new Waiter(requestId, answered));
+        return answered;
     }
 
     private static String key(GuestStatus guest) {
