@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator;
 
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.Replicas;
 import io.drover.engine.coordinator.view.VmIndex;
 import io.drover.model.NodeId;
 import io.drover.model.operation.Operation;
@@ -29,7 +30,7 @@ public final class ReplicaOrders {
         List<VmRecord> failingOver = new ArrayList<>();
         for (VmRecord vm : vms.unsettled()) {
             if (vm.replica().isFailoverPending()) {
-                if (vm.phase().node().equals(node) && !vm.isBlockedByCopy()) {
+                if (Replicas.isOn(vm, report.node()) && !vm.isBlockedByCopy()) {
                     failingOver.add(vm);
                 }
             } else if (needsPreparation(vm, report)) {
@@ -60,8 +61,7 @@ public final class ReplicaOrders {
                         .replicationOf(vm.spec())
                         .filter(copy -> copy.startAction() == StartAction.START
                                 || copy.startAction() == StartAction.START_IF_RUNNING)
-                        .filter(copy -> copy.role() == ReplicationRole.STANDBY
-                                || vm.phase().node().equals(Optional.of(report.node())))
+                        .filter(copy -> copy.role() == ReplicationRole.STANDBY || Replicas.isOn(vm, report.node()))
                         .isPresent();
     }
 }

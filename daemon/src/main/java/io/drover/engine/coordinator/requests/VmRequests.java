@@ -244,9 +244,7 @@ final class VmRequests {
     private static Verdict refuseOwned(ClusterView view, VmRecord vm, String what) {
         NodeId owner = vm.phase().node().orElseThrow();
         String explain = "drover vm explain " + vm.id().argument();
-        if (view.node(owner)
-                .filter(node -> !NodeStates.isGone(node.record()) && NodeStates.isHeard(node, view.now()))
-                .isEmpty()) {
+        if (view.node(owner).filter(node -> NodeStates.isInContact(node, view)).isEmpty()) {
             return Verdicts.refused(
                     what,
                     "its host " + owner + " does not answer, and still owns it",

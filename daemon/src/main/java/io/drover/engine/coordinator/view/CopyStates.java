@@ -72,7 +72,7 @@ public final class CopyStates {
     /** Returns what a host that is in contact reports about its copy. */
     public static Optional<CopyReport> report(ClusterView view, VmRecord vm, NodeId host) {
         return view.node(host)
-                .filter(node -> isInContact(view, node))
+                .filter(node -> NodeStates.isInContact(node, view))
                 .map(node -> node.abilities().copyReports().get(vm.id()))
                 .filter(report -> !isTheVm(vm, host, report));
     }
@@ -89,10 +89,6 @@ public final class CopyStates {
                         || report.definition().equalsIgnoreCase(vm.spec().definition()));
     }
 
-    private static boolean isInContact(ClusterView view, NodeView node) {
-        return !NodeStates.isGone(node.record()) && NodeStates.isHeard(node, view.now());
-    }
-
     /** Returns whether the copy was deleted, or has turned out to be the VM itself, moved with its files. */
     private static boolean isGone(ClusterView view, VmRecord vm, OtherCopy copy) {
         NodeView host = view.nodes().get(copy.node());
@@ -100,7 +96,7 @@ public final class CopyStates {
             // Removing a host from the cluster does not stop its copy.
             return !copy.isInConflict() && !view.isUnreadable(copy.node());
         }
-        if (!isInContact(view, host)
+        if (!NodeStates.isInContact(host, view)
                 || host.live().isEmpty()
                 || host.abilities().copyReports().containsKey(vm.id())) {
             return false;
@@ -229,7 +225,7 @@ public final class CopyStates {
 
     private static boolean worksAfter(ClusterView view, VmRecord vm, Instant time) {
         return owners(view, vm)
-                .filter(owner -> isInContact(view, owner)
+                .filter(owner -> NodeStates.isInContact(owner, view)
                         && owner.heard().orElseThrow().at().isAfter(time))
                 .anyMatch(
                         owner -> owner.guest(vm.id()).filter(CopyStates::works).isPresent());

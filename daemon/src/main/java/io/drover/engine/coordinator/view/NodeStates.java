@@ -126,6 +126,11 @@ public final class NodeStates {
         return record.quarantinedUntil().filter(now::isBefore).isPresent();
     }
 
+    /** Whether the node has reported recently, and has not been fenced or left since. */
+    public static boolean isInContact(NodeView node, ClusterView view) {
+        return !isGone(node.record()) && isHeard(node, view.now());
+    }
+
     /** Whether the node's current incarnation has reported recently. */
     public static boolean isHeard(NodeView node, Instant now) {
         return node.report().isPresent()

@@ -1,7 +1,6 @@
 package io.drover.engine.coordinator.view;
 
 import io.drover.model.NodeId;
-import io.drover.model.report.CopyReport;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.report.ReplicaResult;
 import io.drover.model.settings.FeatureLevel;
@@ -22,10 +21,9 @@ public final class Replicas {
     /**
      * A replica that receives a VM's changes, on a node that is in contact.
      *
-     * @param copy from the host's last poll
-     * @param replication from its last survey; unknown if there is none
+     * @param replication from the host's last survey; unknown if there is none
      */
-    public record Standby(NodeView host, CopyReport copy, Replication replication) {
+    public record Standby(NodeView host, Replication replication) {
         /** Returns the time, by the coordinator's clock, after which the guest's writes may be missing. */
         public Optional<Instant> safeUntil() {
             return replication.dataAge().map(host.heard().orElseThrow().at()::minus);
@@ -44,7 +42,6 @@ public final class Replicas {
                         NodeView host = view.node(other.node()).orElseThrow();
                         found.add(new Standby(
                                 host,
-                                copy,
                                 host.abilities()
                                         .replicationOf(vm.spec())
                                         .orElseGet(() -> Replication.unknown(copy.role()))));

@@ -38,7 +38,7 @@ public final class Reports {
     public static boolean isResumable(ClusterView view, VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 && view.node(placed.owner())
-                        .filter(node -> !NodeStates.isGone(node.record()) && NodeStates.isHeard(node, view.now()))
+                        .filter(node -> NodeStates.isInContact(node, view))
                         .filter(node -> node.report().orElseThrow().lease().state() == LeaseState.HELD)
                         .flatMap(node -> node.guest(vm.id()))
                         .filter(guest -> guest.state() == GuestState.PAUSED && guest.vitals() != Vitals.STALLED)

@@ -130,7 +130,7 @@ public sealed interface Whereabouts {
             return Optional.empty();
         }
         // A node that is gone may have reported just before. That report no longer counts.
-        if (!NodeStates.isGone(record) && NodeStates.isHeard(node, view.now())) {
+        if (NodeStates.isInContact(node, view)) {
             Optional<GuestState> state = Reports.guest(view, vm, node.id()).map(GuestReport::state);
             if (isNew && state.equals(Optional.of(GuestState.PAUSED))) {
                 // The node's lease, or a person, may resume the guest at any moment.

@@ -25,7 +25,7 @@ public final class ReplicaRecords {
             vm.phase()
                     .node()
                     .flatMap(view::node)
-                    .filter(host -> !NodeStates.isGone(host.record()) && NodeStates.isHeard(host, view.now()))
+                    .filter(host -> NodeStates.isInContact(host, view))
                     .ifPresent(host -> update(round, vm, host));
         }
     }

@@ -73,7 +73,7 @@ public final class ReplicaRules {
             return Optional.of(ReplicaObstacles.hostUnknown());
         }
         NodeRecord node = host.record();
-        if (!NodeStates.isGone(node) && NodeStates.isHeard(host, view.now())) {
+        if (NodeStates.isInContact(host, view)) {
             return Optional.of(ReplicaObstacles.hostIsUp(node.id()));
         } else if (!NodeStates.isGone(node) || !PowerReadings.isOffNow(host, view)) {
             return Optional.of(ReplicaObstacles.hostNotConfirmedOff(node.id()));
