@@ -17,7 +17,6 @@ import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.MobilityLimit;
@@ -154,12 +153,7 @@ final class MigrateRequests {
                 .filter(said -> said.abilities().runsQemu())
                 .isPresent();
         if (!request.storage().isEmpty() && isOnQemu && view.settings().featureLevel() < FeatureLevel.MACHINES) {
-            return Optional.of(Verdicts.refused(
-                    RefusalCode.FEATURE_LEVEL,
-                    what(vm),
-                    "older versions of Drover could start it from the wrong copy of a disk, and the cluster"
-                            + " functional level still allows those versions",
-                    "once all nodes run this version: drover upgrade commit"));
+            return Optional.of(Verdicts.levelTooLow(what(vm), "could start it from the wrong copy of a disk"));
         }
         return request.target().equals(Optional.of(placed.owner()))
                         && request.storage().isEmpty()

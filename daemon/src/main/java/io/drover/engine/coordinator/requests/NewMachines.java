@@ -3,7 +3,6 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.VmId;
 import io.drover.model.problem.ErrorKind;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
@@ -38,12 +37,7 @@ final class NewMachines {
             return Optional.empty();
         }
         if (view.settings().featureLevel() < FeatureLevel.MACHINES) {
-            return Optional.of(Verdicts.refused(
-                    RefusalCode.FEATURE_LEVEL,
-                    what,
-                    "older versions of Drover would start it with different virtual hardware, and the"
-                            + " cluster functional level still allows those versions",
-                    "once all nodes run this version: drover upgrade commit"));
+            return Optional.of(Verdicts.levelTooLow(what, "would start it with different virtual hardware"));
         }
         return mistake(view, vm)
                 .map(why -> new Verdict.Refused(RequestError.of(ErrorKind.USAGE, what, why, "drover vm add --help")));

@@ -3,7 +3,6 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.problem.Obstacles;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MobilityLimit;
@@ -39,12 +38,7 @@ final class ProtectionLevels {
     static Optional<Verdict> unlessStorable(ClusterView view, String what, VmSpec vm) {
         return view.settings().featureLevel() >= FeatureLevel.CARE || vm.care() == ProtectionLevel.PROTECTED
                 ? Optional.empty()
-                : Optional.of(Verdicts.refused(
-                        RefusalCode.FEATURE_LEVEL,
-                        what,
-                        "older versions of Drover would treat it as highly available, and the cluster functional"
-                                + " level still allows those versions",
-                        "once all nodes run this version: drover upgrade commit"));
+                : Optional.of(Verdicts.levelTooLow(what, "would treat it as highly available"));
     }
 
     /** Returns why a VM cannot change to the requested protection level. */

@@ -16,7 +16,6 @@ import io.drover.model.operation.OperationStep;
 import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.problem.Obstacle;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.MoveKind;
@@ -182,11 +181,6 @@ final class ReplicaRequests {
     private static Optional<Verdict> unlessStorable(ClusterView view, String what) {
         return view.settings().featureLevel() >= FeatureLevel.REPLICA_FAILOVER
                 ? Optional.empty()
-                : Optional.of(Verdicts.refused(
-                        RefusalCode.FEATURE_LEVEL,
-                        what,
-                        "older versions of Drover cannot fail over to replicas, and the cluster functional level"
-                                + " still allows those versions",
-                        "once all nodes run this version: drover upgrade commit"));
+                : Optional.of(Verdicts.levelTooLow(what, "cannot fail over to replicas"));
     }
 }

@@ -3,7 +3,6 @@ package io.drover.engine.coordinator.requests;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.placement.Affinity;
 import io.drover.model.VmId;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
@@ -28,12 +27,7 @@ final class RuleChecks {
                 rules.stream().filter(rule -> !known.contains(rule)).toList();
         if (view.settings().featureLevel() < FeatureLevel.RULE_SCOPES
                 && added.stream().anyMatch(rule -> rule.scope() != RuleScope.HOST)) {
-            return Optional.of(Verdicts.refused(
-                    RefusalCode.FEATURE_LEVEL,
-                    what,
-                    "older versions of Drover would apply the rule to hosts, and the cluster functional"
-                            + " level still allows those versions",
-                    "once all nodes run this version: drover upgrade commit"));
+            return Optional.of(Verdicts.levelTooLow(what, "would apply the rule to hosts"));
         }
         // Earlier versions stored contradictions, and their backups must still restore. That happens while disarmed.
         if (added.isEmpty() || !view.settings().failover().isArmed(view.now())) {

@@ -14,7 +14,6 @@ import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.model.node.FencingState;
 import io.drover.model.problem.ErrorKind;
-import io.drover.model.problem.RefusalCode;
 import io.drover.model.problem.RequestError;
 import io.drover.model.settings.AffinityRule;
 import io.drover.model.settings.ClusterSettings;
@@ -54,13 +53,7 @@ final class SettingRequests {
                     RequestError.of(ErrorKind.USAGE, what, String.valueOf(e.getMessage()), request.remedy()));
         }
         if (next.maintenance().window().hasSeveralDays() && next.featureLevel() < FeatureLevel.WINDOW_DAYS) {
-            return Verdicts.refused(
-                    RefusalCode.FEATURE_LEVEL,
-                    what,
-                    "older versions of Drover cannot read a window with several days, and the cluster"
-                            + " functional level still allows those versions",
-                    "once all nodes run this version: drover upgrade commit",
-                    "or choose one day");
+            return Verdicts.levelTooLow(what, "cannot read a window with several days", "or choose one day");
         }
         List<VmId> named = next.rules().stream()
                 .filter(rule -> isNew(view, rule))

@@ -22,6 +22,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Builds the answers that several kinds of request share. */
 final class Verdicts {
@@ -69,12 +70,9 @@ final class Verdicts {
     static Optional<Verdict> unlessStorable(ClusterView view, String what, VmId vm) {
         return vm.isPlain() || view.settings().featureLevel() >= FeatureLevel.FREE_NAMES
                 ? Optional.empty()
-                : Optional.of(refused(
-                        RefusalCode.FEATURE_LEVEL,
+                : Optional.of(levelTooLow(
                         what,
-                        "older versions of Drover cannot read the name '" + vm
-                                + "', and the cluster functional level still allows those versions",
-                        "once all nodes run this version: drover upgrade commit",
+                        "cannot read the name '" + vm + "'",
                         "or use a name of letters, digits, '.', '_' and '-'"));
     }
 
@@ -85,16 +83,27 @@ final class Verdicts {
                         refused(RefusalCode.CLUSTER_STOPPED, what, "the cluster is stopped", "drover cluster start"));
     }
 
+    /**
+     * Refuses something that needs a higher cluster functional level.
+     *
+     * @param harm what older versions would do, such as "would start the VMs again"
+     */
+    static Verdict levelTooLow(String what, String harm, String... otherRemedies) {
+        String[] remedies = Stream.concat(
+                        Stream.of("once all nodes run this version: drover upgrade commit"), Stream.of(otherRemedies))
+                .toArray(String[]::new);
+        return refused(
+                RefusalCode.FEATURE_LEVEL,
+                what,
+                "older versions of Drover " + harm + ", and the cluster functional level still allows those versions",
+                remedies);
+    }
+
     /** Refuses to keep VMs off in a way that an older coordinator would undo. */
     static Optional<Verdict> unlessPlannedStops(ClusterView view, String what) {
         return view.settings().featureLevel() >= FeatureLevel.PLANNED_STOPS
                 ? Optional.empty()
-                : Optional.of(refused(
-                        RefusalCode.FEATURE_LEVEL,
-                        what,
-                        "older versions of Drover would start the VMs again, and the cluster functional level"
-                                + " still allows those versions",
-                        "once all nodes run this version: drover upgrade commit"));
+                : Optional.of(levelTooLow(what, "would start the VMs again"));
     }
 
     /** Refuses a start that would use room which is kept for host failures. */
