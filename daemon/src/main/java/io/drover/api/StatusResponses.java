@@ -5,7 +5,6 @@ import io.drover.coordination.codec.NodeCodec;
 import io.drover.coordination.codec.SettingsCodec;
 import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
-import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Diagnosis;
@@ -25,7 +24,6 @@ import io.drover.engine.coordinator.view.RemainingVms;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
-import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeState;
@@ -57,7 +55,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.stream.Stream;
@@ -110,7 +107,6 @@ public final class StatusResponses {
         });
         Arrivals arrivals = new Arrivals(view);
         Replications replications = new Replications(view);
-        Map<VmId, ReplicaRecovery> recoveries = replications.recoveries();
         view.vms().values().forEach(vm -> {
             VmStatus.Builder status = vm(vm, diagnosis.condition(vm.id()), view);
             since.apply("vm/" + vm.id())
@@ -121,7 +117,7 @@ public final class StatusResponses {
             Optional.ofNullable(validation.failovers().get(vm.id()))
                     .ifPresent(failover -> status.setFailover(toProto(failover)));
             replications.of(vm).map(ReplicationResponses::of).ifPresent(status::setReplication);
-            Optional.ofNullable(recoveries.get(vm.id()))
+            Optional.ofNullable(validation.recoveries().get(vm.id()))
                     .map(ReplicationResponses::of)
                     .ifPresent(status::setReplicaRecovery);
             answer.addVms(status);

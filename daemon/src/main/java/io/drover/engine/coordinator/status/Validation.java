@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.automatic.MovePreview;
 import io.drover.engine.coordinator.scheduling.automatic.RoomMaking;
 import io.drover.engine.coordinator.scheduling.targets.FailoverRules;
 import io.drover.engine.coordinator.scheduling.targets.Remedies;
+import io.drover.engine.coordinator.scheduling.targets.ReplicaRecovery;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.scheduling.targets.StartPolicy;
@@ -45,9 +46,11 @@ import java.util.stream.Stream;
  *
  * @param failovers for each VM that is placed on a host and should go on running
  * @param drains for each node but the witnesses
+ * @param recoveries for each replicated VM that is not highly available
  */
-public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drains) {
-    public static final Validation NONE = new Validation(Map.of(), Map.of());
+public record Validation(
+        Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drains, Map<VmId, ReplicaRecovery> recoveries) {
+    public static final Validation NONE = new Validation(Map.of(), Map.of(), Map.of());
 
     /** What an answer means to an operator. */
     public enum Finding {
@@ -103,6 +106,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
     public Validation {
         failovers = Map.copyOf(failovers);
         drains = Map.copyOf(drains);
+        recoveries = Map.copyOf(recoveries);
     }
 
     /** Plans two losses for each host, which takes a few tenths of a second in the largest cluster. */
@@ -119,7 +123,7 @@ public record Validation(Map<VmId, Outlook> failovers, Map<NodeId, Outlook> drai
                 drains.put(node.id(), drain(view, node, moves));
             }
         }
-        return new Validation(failovers, drains);
+        return new Validation(failovers, drains, new Replications(view).recoveries());
     }
 
     /** Returns one VM's entry of {@link #failovers()}, and plans only the loss of its own host. */
