@@ -119,8 +119,7 @@ final class ReplicaRequests {
         OperationKind kind = request.isTest() ? OperationKind.REPLICA_TEST : OperationKind.REPLICA_FAILOVER;
         // A node's VMs without a replica are in the preview, but do not make the operation fail.
         List<OperationStep> steps = plan.replicas().stream()
-                .filter(each ->
-                        request.node().isEmpty() || !each.vm().otherCopies().isEmpty())
+                .filter(each -> request.node().isEmpty() || each.target().isPresent())
                 .map(each -> step(each, now))
                 .toList();
         List<VmRecord> possible = plan.replicas().stream()

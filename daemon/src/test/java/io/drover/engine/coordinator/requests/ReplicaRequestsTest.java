@@ -166,6 +166,15 @@ class ReplicaRequestsTest {
                 .contains("drover replica failover --node hv1");
     }
 
+    @Test
+    void aReplicaOnASilentHostIsStillTheTarget() {
+        cluster.host("hv2").powerOff();
+        cluster.ticks(60);
+
+        assertThat(obstacles()).containsOnly(ObstacleKind.NO_REPLICA);
+        assertThat(preview()).extracting(ReplicaRecovery::target).containsOnly(Optional.of(new NodeId("hv2")));
+    }
+
     private List<FaultRemedy> remediesAfterFailoverOf(VmSpec vm) {
         cluster.begin(new Request.FailOverReplicas(Requests.ADMIN, List.of(vm.id()), Optional.empty(), false));
         cluster.ticks(2);

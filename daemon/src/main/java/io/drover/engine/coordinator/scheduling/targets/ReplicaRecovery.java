@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.scheduling.targets;
 import io.drover.engine.coordinator.view.Replicas;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.VmRecord;
 import java.util.List;
 import java.util.Optional;
@@ -25,7 +26,12 @@ public record ReplicaRecovery(
         return obstacles.isEmpty();
     }
 
+    /** Returns the replica's host. If no node reports a replica, that is the host with an idle copy on record, if any. */
     public Optional<NodeId> target() {
-        return replica.map(standby -> standby.host().id());
+        return replica.map(standby -> standby.host().id())
+                .or(() -> vm.otherCopies().stream()
+                        .filter(copy -> copy.state() == OtherCopy.State.IDLE)
+                        .map(OtherCopy::node)
+                        .findFirst());
     }
 }
