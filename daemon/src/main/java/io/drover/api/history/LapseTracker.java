@@ -99,7 +99,7 @@ final class LapseTracker {
                 : failure.isHeldUp() ? OutageCause.STORAGE : OutageCause.CRASHED;
         lapse = lapse.map(
                 open -> open.cause == OutageCause.NOT_STARTED ? new Open(open.since, cause, open.host, false) : open);
-        change(cause, false, now);
+        change(cause, failure.node().value(), false, now);
     }
 
     private void confirmed(NodeId by, Instant at) {
@@ -139,12 +139,14 @@ final class LapseTracker {
         OutageCause cause = found == OutageCause.NOT_STARTED
                 ? intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found)
                 : found;
-        change(cause, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
+        // The record may already name the next owner.
+        String blamed = isTakenFromHost ? lapse.map(Open::host).orElse(host) : host;
+        change(cause, blamed, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
     }
 
     /** A lapse begins at the last confirmation. An unplanned outage keeps its first cause. */
-    private void change(OutageCause cause, boolean isPresumedDown, Instant now) {
-        Open open = lapse.orElseGet(() -> isOverdue(now) ? unconfirmed() : new Open(confirmedAt, cause, host, false));
+    private void change(OutageCause cause, String blamed, boolean isPresumedDown, Instant now) {
+        Open open = lapse.orElseGet(() -> isOverdue(now) ? unconfirmed() : new Open(confirmedAt, cause, blamed, false));
         boolean continues = open.cause == cause || (open.cause.isUnplanned() && cause.isUnplanned());
         if (lapse.isEmpty() || !continues) {
             downAt = now;
@@ -153,7 +155,7 @@ final class LapseTracker {
                 new Open(open.since, open.cause, open.host, open.isPresumedDown || (continues && isPresumedDown)));
         if (!continues) {
             close(now);
-            lapse = Optional.of(new Open(now, cause, host, isPresumedDown));
+            lapse = Optional.of(new Open(now, cause, blamed, isPresumedDown));
         }
     }
 

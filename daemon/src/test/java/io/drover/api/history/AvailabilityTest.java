@@ -24,8 +24,11 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmRecordBuilder;
 import io.drover.model.vm.VmSpec;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
@@ -167,6 +170,27 @@ class AvailabilityTest {
         tracker.poll(cluster.vm("web"), confirming, elected.plusSeconds(4));
 
         assertThat(ended).map(Lapse::getCause).containsExactly("unseen");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aFailoverBetweenTwoPollsIsBlamedOnTheFormerHost(boolean isFailureRecorded) {
+        Instant now = cluster.now();
+        ClusterView withoutReports =
+                cluster.view().with().nodes(new TreeMap<>()).build();
+        VmRecord before = cluster.vm("web");
+        VmRecord after = VmRecordBuilder.builder(before)
+                .phase(new Phase.Assigned(new NodeId("hv1")))
+                .build();
+        VmFailure failure = VmFailure.failover(now, new NodeId("hv2"), before.generation());
+        LapseTracker tracker = new LapseTracker(before.id(), now, false, ended -> {});
+
+        tracker.poll(before, withoutReports, now);
+        tracker.poll(isFailureRecorded ? after.withFailure(failure) : after, withoutReports, now.plusSeconds(1));
+
+        assertThat(tracker.current(now.plusSeconds(2)).orElseThrow())
+                .extracting(Lapse::getCause, Lapse::getHost)
+                .containsExactly("host_lost", "hv2");
     }
 
     @Test
