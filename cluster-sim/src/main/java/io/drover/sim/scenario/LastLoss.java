@@ -56,6 +56,7 @@ final class LastLoss {
         checks.tally().judged(NAME);
         cluster.disturb();
         cluster.world().journal().note("* " + host + " is lost last, with the safe VMs " + waiting);
+        int powerCycles = cluster.machine(host).powerCycles();
         fail(cluster, host, view.get().settings().featureLevel(), seed);
         if (waiting.removeIf(vm -> Unaided.awaitsConfirmation(cluster, vm))) {
             checks.tally().excused(Excuse.STRICT_FENCING);
@@ -63,13 +64,19 @@ final class LastLoss {
         long end = kernel.now() + LIMIT;
         while (!waiting.isEmpty() && kernel.now() < end && !checks.isBroken()) {
             cluster.runUntil(kernel.now() + 3 * SECOND, checks::isBroken);
-            waiting.removeIf(
-                    vm -> cluster.ledger().account(vm).hosts().stream().anyMatch(other -> !other.equals(host)));
+            // A host that the cluster has powered on again may get a VM that is still waiting for its start order.
+            boolean hasLostGuests = cluster.machine(host).powerCycles() > powerCycles;
+            waiting.removeIf(vm -> cluster.ledger().account(vm).hosts().stream()
+                    .anyMatch(other -> !other.equals(host) || (hasLostGuests && hasStartOrder(view.get(), vm))));
         }
         return waiting.isEmpty() || checks.isBroken()
                 ? checks.violations()
                 : List.of(new Violation(
                         NAME, kernel.now(), waiting + " were called safe, and have not run since " + host + " died"));
+    }
+
+    private static boolean hasStartOrder(ClusterView view, VmId vm) {
+        return !view.vm(vm).orElseThrow().spec().startAfter().isEmpty();
     }
 
     private static void fail(SimCluster cluster, NodeId host, int featureLevel, long seed) {
