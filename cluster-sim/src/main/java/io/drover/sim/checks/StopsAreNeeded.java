@@ -133,7 +133,7 @@ final class StopsAreNeeded extends Invariant {
 
     private boolean isNeeded(VmId vm, NodeId host, Operation operation) {
         return switch (operation.purpose()) {
-            case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation);
+            case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation, vm);
             case HOST_SHUTDOWN -> shuttingDown.wasTrue(host);
             case FAILING_HOST -> failing.wasTrue(host) || notWorking.wasTrue(vm);
             case PREEMPTION -> outranked.wasTrue(vm);
@@ -141,11 +141,12 @@ final class StopsAreNeeded extends Invariant {
         };
     }
 
-    private static boolean allowsDowntime(Operation order) {
+    private static boolean allowsDowntime(Operation order, VmId vm) {
         return switch (order.kind()) {
             case STOP -> true;
             case START -> order.isRestart();
-            case MIGRATE -> order.steps().stream().noneMatch(step -> step.kind() == MoveKind.LIVE);
+            case MIGRATE ->
+                order.step(vm).filter(step -> step.kind() != MoveKind.LIVE).isPresent();
             case DRAIN, EVACUATE -> order.policy().force() || stopsInPlace(order);
             case RESUME, REPLICA_FAILOVER, REPLICA_TEST -> false;
         };
