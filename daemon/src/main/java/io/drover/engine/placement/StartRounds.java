@@ -7,6 +7,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -16,9 +17,13 @@ import java.util.stream.Stream;
  * has none, and plans for it again once that one has started.
  *
  * @param planner plans as the coordinator does if a VM is left out
+ * @param dependencies returns the VMs that one starts after, directly or through others, wherever those are
  * @param waitsAlready whether a VM should run, and has no host even now
  */
-public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner, Predicate<VmId> waitsAlready) {
+public record StartRounds(
+        BiFunction<List<Host>, List<Demand>, Solution> planner,
+        Function<VmSpec, Set<VmId>> dependencies,
+        Predicate<VmId> waitsAlready) {
 
     /** Returns the plan for all demands, and then each later one. A later plan covers only some of the demands. */
     List<Solution> plans(List<Host> hosts, List<Demand> demands) {
@@ -32,7 +37,7 @@ public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner
         Solution first = planner.apply(hosts, able);
         List<Solution> plans = new ArrayList<>(List.of(whole, first));
 
-        Set<VmId> awaited = held.stream().flatMap(StartRounds::dependencies).collect(Collectors.toSet());
+        Set<VmId> awaited = held.stream().flatMap(this::dependenciesOf).collect(Collectors.toSet());
         List<Demand> open = new ArrayList<>(demands);
         List<Host> after = new ArrayList<>(hosts);
         for (Solution.Placed placed : first.placed()) {
@@ -56,7 +61,7 @@ public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner
         List<Demand> held;
         do {
             held = demands.stream()
-                    .filter(demand -> dependencies(demand).anyMatch(waitsAlready.or(stuck::contains)))
+                    .filter(demand -> dependenciesOf(demand).anyMatch(waitsAlready.or(stuck::contains)))
                     .toList();
         } while (stuck.addAll(held.stream().flatMap(StartRounds::names).toList()));
         return held;
@@ -66,7 +71,7 @@ public record StartRounds(BiFunction<List<Host>, List<Demand>, Solution> planner
         return demand.group().movers().stream().map(VmSpec::id);
     }
 
-    private static Stream<VmId> dependencies(Demand demand) {
-        return demand.group().movers().stream().flatMap(vm -> vm.startAfter().stream());
+    private Stream<VmId> dependenciesOf(Demand demand) {
+        return demand.group().movers().stream().flatMap(vm -> dependencies.apply(vm).stream());
     }
 }

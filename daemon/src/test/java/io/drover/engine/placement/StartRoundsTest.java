@@ -30,6 +30,7 @@ class StartRoundsTest {
     private static List<List<VmSpec>> leftOut(Set<VmId> waiting, VmSpec... vms) {
         StartRounds rounds = new StartRounds(
                 (hosts, demands) -> new Planner(hosts, NO_RULES, node -> List.of(), 1000).plan(demands),
+                vm -> Set.copyOf(vm.startAfter()),
                 waiting::contains);
         return rounds.plans(HOSTS, Demand.of(List.of(vms), HOSTS, NO_RULES)).stream()
                 .map(plan -> plan.left().stream().map(Demand::first).toList())

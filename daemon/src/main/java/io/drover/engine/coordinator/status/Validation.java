@@ -141,6 +141,7 @@ public record Validation(
                 node,
                 new StartRounds(
                         (hosts, demands) -> RoomMaking.plan(round, hosts, demands),
+                        vm -> StartOrder.dependencies(round.view(), vm),
                         name -> round.vm(name)
                                 .filter(vm -> StartPolicy.waitsForHost(round, vm))
                                 .isPresent()),
