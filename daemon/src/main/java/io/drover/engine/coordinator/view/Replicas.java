@@ -50,6 +50,23 @@ public final class Replicas {
         return found;
     }
 
+    /**
+     * Returns the host of a VM's replica. If no node reports one, that is the host of a copy that may be the replica: one
+     * that somebody has started in the VM's place, or an idle one on a host that is out of contact.
+     */
+    public static Optional<NodeId> hostOf(ClusterView view, VmRecord vm) {
+        return of(view, vm).stream()
+                .map(standby -> standby.host().id())
+                .findFirst()
+                .or(() -> vm.otherCopies().stream()
+                        .filter(copy -> copy.isInConflict()
+                                || (copy.state() == OtherCopy.State.IDLE
+                                        && CopyStates.report(view, vm, copy.node())
+                                                .isEmpty()))
+                        .map(OtherCopy::node)
+                        .findFirst());
+    }
+
     /** Returns whether a node owns a VM, or was its last owner. */
     public static boolean isOn(VmRecord vm, NodeId node) {
         return vm.phase().node().equals(Optional.of(node));

@@ -13,6 +13,7 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.node.ProofKind;
 import io.drover.model.operation.OperationState;
 import io.drover.model.operation.OperationStep;
@@ -41,6 +42,7 @@ import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
 import java.time.Duration;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -173,6 +175,34 @@ class ReplicaRequestsTest {
 
         assertThat(obstacles()).containsOnly(ObstacleKind.NO_REPLICA);
         assertThat(preview()).extracting(ReplicaRecovery::target).containsOnly(Optional.of(new NodeId("hv2")));
+    }
+
+    private void reportCopyOfApp(GuestState state, ReplicationRole role) {
+        HostAbilities before =
+                cluster.view().node(new NodeId("hv2")).orElseThrow().abilities();
+        Map<VmId, CopyReport> copies = new HashMap<>(before.copyReports());
+        copies.put(APP.id(), new CopyReport(state, "R:\\replica.vmcx", role));
+        cluster.host("hv2").offers(before.withCopyReports(copies));
+        cluster.ticks(3);
+    }
+
+    @Test
+    void aRestoredCopyIsNoTarget() {
+        reportCopyOfApp(GuestState.OFF, ReplicationRole.NONE);
+
+        assertThat(preview())
+                .extracting(ReplicaRecovery::target)
+                .containsExactly(Optional.of(new NodeId("hv2")), Optional.empty());
+    }
+
+    @Test
+    void aVmWhoseReplicaWasStartedByHandFailsItsStep() {
+        loseHostAndConfirm();
+        reportCopyOfApp(GuestState.RUNNING, ReplicationRole.PROMOTED);
+
+        OperationId operation = cluster.begin(failover(Requests.ADMIN));
+
+        assertThat(cluster.step(operation, "app").state()).isEqualTo(StepState.FAILED);
     }
 
     private List<FaultRemedy> remediesAfterFailoverOf(VmSpec vm) {

@@ -73,20 +73,26 @@ public final class ReplicaPreview {
             return new ReplicaPreview(round)
                     .refusal(replica.orElseThrow().host().id(), copy, Affinity.NONE);
         });
-        return new ReplicaRecovery(vm, replica, obstacle.stream().toList(), List.of());
+        return new ReplicaRecovery(
+                vm,
+                replica,
+                Replicas.hostOf(round.view(), vm),
+                obstacle.stream().toList(),
+                List.of());
     }
 
     private ReplicaRecovery failover(VmRecord vm, Optional<Obstacle> ofPrimary) {
         Optional<Replicas.Standby> replica = Replicas.of(view, vm).stream().findFirst();
         Optional<Obstacle> ofVm = ReplicaRules.ofVm(view, vm);
         if (ofVm.isPresent()) {
-            return new ReplicaRecovery(vm, replica, List.of(ofVm.get()), List.of());
+            return new ReplicaRecovery(vm, replica, Replicas.hostOf(view, vm), List.of(ofVm.get()), List.of());
         }
         Optional<Obstacle> ofTarget =
                 vm.desired() == DesiredState.RUNNING ? place(vm, replica.orElseThrow()) : Optional.empty();
         return new ReplicaRecovery(
                 vm,
                 replica,
+                Replicas.hostOf(view, vm),
                 Stream.concat(ofPrimary.stream(), ofTarget.stream()).toList(),
                 ReplicaWarnings.of(view, vm, replica.orElseThrow(), recovered));
     }
