@@ -14,6 +14,7 @@ import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
+import io.drover.sim.world.HypervisorCalls;
 import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.EnumMap;
@@ -155,8 +156,10 @@ final class NoHarm extends Invariant {
             contact.outageAt = Optional.of(now);
         }
         if (contact.outageAt.isPresent()) {
-            contact.callsEndAt = machine.hypervisor().calls().lastEnd() + SECOND;
-            // A guard that hung through the outage learns of it only when it continues.
+            HypervisorCalls calls = machine.hypervisor().calls();
+            // A guard that hung through the outage learns of it only when it continues, and pauses the guests then.
+            long guardEndsAt = machine.isGuardLost() ? now + calls.longestPausingTime() : 0;
+            contact.callsEndAt = Math.max(contact.callsEndAt, Math.max(calls.lastEnd(), guardEndsAt) + SECOND);
             boolean isBack = contact.lastSure == now
                     && !machine.isGuardLost()
                     && machine.mayRunGuests()

@@ -86,7 +86,12 @@ public final class HypervisorCalls {
     }
 
     long pausingTime() {
-        return pausing == 0 ? quickTime() : pausing + FURTHER * host.guests.size();
+        return pausing == 0 ? quickTime() : longestPausingTime();
+    }
+
+    /** Returns how long a pause that begins now can take, unless it hangs. */
+    public long longestPausingTime() {
+        return pausing == 0 ? SLOW : pausing + FURTHER * host.guests.size();
     }
 
     long turningOffTime() {
