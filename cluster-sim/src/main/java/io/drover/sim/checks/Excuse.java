@@ -25,6 +25,7 @@ public enum Excuse {
     HOST_HAS_A_COPY("the host with room for a VM has a copy of it, and Hyper-V registers a GUID only once"),
     REMOVAL_NOT_TESTED("the host with room for a VM has a stale registration with checkpoints, and no test failover"),
     VOTERS_LOST("most voters have lost their disks, so that the quorum has to be forced"),
+    SAVED_FOR_REBOOT("a VM that an update has saved waits 30 minutes for its host to return from the reboot"),
     ONLY_VOTER("a person boots the only voter, because no fencing device reports it off"),
     STRICT_FENCING("with strict fencing, a VM waits for the handles of a dead host that has no fencing device"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),

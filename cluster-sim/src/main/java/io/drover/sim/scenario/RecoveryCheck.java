@@ -37,6 +37,9 @@ final class RecoveryCheck {
     /** The status shows for so long that VMs have failed to start or arrive on a host. */
     private static final long BLAME_LASTS = 10 * 60 * SECOND;
 
+    /** VMs that an update has saved may wait this long for their host, and must then fail over. */
+    private static final long REBOOT_WAIT = 30 * 60 * SECOND;
+
     private static final long UNREST_MOST = 3 * 3600 * SECOND;
 
     private static final String WITH_MAJORITY = "runs with a majority";
@@ -111,7 +114,7 @@ final class RecoveryCheck {
     private Optional<Violation> withoutHelp(String check, Set<NodeId> dead) {
         cluster.world().journal().note("* all faults end" + (dead.isEmpty() ? "" : ", but " + dead + " stay off"));
         stage.heal(leftOff(dead));
-        Optional<Violation> failure = await(check, 0, () -> {
+        Supplier<Optional<String>> objection = () -> {
             Set<NodeId> off = leftOff(dead);
             switchOnAllBut(off);
             return unaided.objection()
@@ -119,9 +122,18 @@ final class RecoveryCheck {
                             .filter(host -> !dead.contains(host))
                             .findFirst()
                             .map(host -> host + " was powered off by the cluster, and is still off"));
-        });
+        };
+        Optional<Violation> failure = await(check, 0, objection);
         unaided.excuses().forEach(checks.tally()::excused);
-        return failure;
+        return failure.isEmpty() && savedVm().isPresent()
+                ? await(check, REBOOT_WAIT, () -> objection.get().or(this::savedVm))
+                : failure;
+    }
+
+    private Optional<String> savedVm() {
+        return unaided.excuses().contains(Excuse.SAVED_FOR_REBOOT)
+                ? Optional.of("a saved VM still waits for its host's reboot")
+                : Optional.empty();
     }
 
     /** Returns the hosts that nobody switches on: the dead ones, or else those that the cluster must power on. */

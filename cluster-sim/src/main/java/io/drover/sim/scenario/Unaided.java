@@ -116,6 +116,8 @@ final class Unaided {
             return Optional.of(Excuse.CONFLICTING_COPY);
         } else if (awaitsConfirmation(cluster, vm.id())) {
             return Optional.of(Excuse.STRICT_FENCING);
+        } else if (isSavedForReboot(vm)) {
+            return Optional.of(Excuse.SAVED_FOR_REBOOT);
         } else if (vm.failed() && awaitsRetry(vm)) {
             return Optional.of(Excuse.FAILS_BY_ITSELF);
         } else if (vm.spec().isWatched() || vm.spec().priority() == Priority.NO_AUTO_START || waitsForItsHost(vm)) {
@@ -169,6 +171,17 @@ final class Unaided {
                                 .node()
                                 .filter(host -> cluster.manualPauses().contains(host) || isHeldByTerminal(host))
                                 .isPresent());
+    }
+
+    /** A host that has failed during its reboot looks like one that is still installing updates. */
+    private boolean isSavedForReboot(VmRecord vm) {
+        return vm.isParked()
+                && records.truth(RecordKey.CONFIG)
+                        .flatMap(settings -> settings.maintenanceLead().turn())
+                        .filter(turn -> turn.reboot().isPresent()
+                                && vm.phase().nodes().contains(turn.node())
+                                && !cluster.machine(turn.node()).isPowered())
+                        .isPresent();
     }
 
     /** The cluster cannot know whether the command of a terminal that has gone silent will still reboot the host. */
