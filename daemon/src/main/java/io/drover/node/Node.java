@@ -77,6 +77,7 @@ public final class Node {
     private final HostLeave leave;
     private final Departure departure;
     private final QuorumHandOver handOver;
+    private final ShutdownReadiness shutdown;
     private final Reporting reporting;
     private final LocalMoveHost moveHost = new LocalMoveHost(this);
 
@@ -141,6 +142,7 @@ public final class Node {
                 () -> loop.instant().minus(lease.keeper().clockAhead()),
                 lease.keeper()::isVoteNeeded);
         this.handOver = new QuorumHandOver(loop, lease.keeper(), departure);
+        this.shutdown = new ShutdownReadiness(leave, handOver, self.isWitness(), this::pollGuestsToMove);
         this.reporting = new Reporting(self, ports, lease, probes, seat, neighbours, moves, storageMoves, leave);
         closedFor(lease.keeper()::tooSlowToStop);
         closedFor(lease.disk()::listTrouble);
@@ -407,30 +409,13 @@ public final class Node {
         if (keeper != null) {
             keeper.feed(new NodeEvent.HostLeaves(leaves));
         }
-        if (!leaves) {
-            handOver.cancel();
-        }
-        return leave.leave(leaves)
-                .thenCompose(left -> advanceHandOver(left)
-                        ? confirmEmpty()
-                        : CompletableFuture.completedFuture(new HostLeave.Left(left.vms(), false)));
+        return shutdown.check(leaves);
     }
 
-    /** A VM that somebody has moved here or started since the last poll would go off with the host. */
-    private CompletionStage<HostLeave.Left> confirmEmpty() {
+    private CompletionStage<List<VmId>> pollGuestsToMove() {
         CompletionStage<Void> polled =
                 keeper == null ? CompletableFuture.completedFuture(null) : keeper.pollNow(HostLeave.READ_LIMIT);
-        return polled.thenApply(done -> guestsToMove()).thenApply(vms -> new HostLeave.Left(vms, vms.isEmpty()));
-    }
-
-    /** Returns whether the host may go off. */
-    private boolean advanceHandOver(HostLeave.Left left) {
-        if (!leave.isLeaving() || !left.vms().isEmpty()) {
-            handOver.cancel();
-            return false;
-        }
-        // A witness gets no VMs anyway, and may have outlived the last coordinator.
-        return (left.isNoted() || self.isWitness() || handOver.hasBegun()) && handOver.advance();
+        return polled.thenApply(done -> guestsToMove());
     }
 
     /**
