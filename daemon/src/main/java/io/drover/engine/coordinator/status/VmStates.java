@@ -124,7 +124,7 @@ public final class VmStates {
         } else if (phase instanceof Phase.Placed placed) {
             return placed(vm, placed.owner());
         } else if (phase instanceof Phase.Assigned assigned) {
-            return isInContact(assigned.owner(), view)
+            return isHeardOrJoining(assigned.owner(), view)
                     ? new Found(VmState.STARTING, false, () -> unclaimed(assigned.owner()))
                     : Found.waiting(
                             Cause.HOST_OUT_OF_CONTACT,
@@ -149,7 +149,7 @@ public final class VmStates {
 
     private static String migrating(VmRecord vm, Phase.Migrating migrating, ClusterView view) {
         for (NodeId node : List.of(migrating.source(), migrating.target())) {
-            if (!isInContact(node, view)) {
+            if (!isHeardOrJoining(node, view)) {
                 return node + " is unresponsive; Drover waits until it answers";
             }
         }
@@ -444,7 +444,7 @@ public final class VmStates {
         return complaints;
     }
 
-    private static boolean isInContact(NodeId node, ClusterView view) {
+    private static boolean isHeardOrJoining(NodeId node, ClusterView view) {
         NodeView known = view.nodes().get(node);
         return known != null
                 && (NodeStates.isHeard(known, view.now()) || NodeStates.of(known, view) == NodeState.JOINING);
