@@ -128,6 +128,7 @@ final class NoHarm extends Invariant {
                 contact.renewedAt = now;
                 contact.renewedBy = cluster.agent(machine.id()).orElseThrow().voters();
             } else if (!machine.mayGuardStandIn()
+                    || isEmpty(machine)
                     || !machine.disk().isWell()
                     || machine.disk().wasWiped()
                     || machine.agent().isResponsive()) {
@@ -136,6 +137,11 @@ final class NoHarm extends Invariant {
             boolean isInTouch = isInTouch(machine, granting) || isGuardInTouch(contact, machine, granting, now);
             follow(contact, machine, contact.hasRenewed && isInTouch, now);
         }
+    }
+
+    /** A guard does not renew the lease of an empty host, which may still receive a guest before that lease ends. */
+    private static boolean isEmpty(Machine machine) {
+        return machine.hypervisor().memoryTaken() == 0;
     }
 
     /** Settings travel only through ZooKeeper. */
