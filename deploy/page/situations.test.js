@@ -118,8 +118,8 @@ test("a failed drain and a hardware fault are one line each, with the button tha
   await confirm("Drain");
   await shows(".operation", /Drain node1\s+failed/);
   await emulate("host/event", { host: "hv3", source: "Microsoft-Windows-WHEA-Logger", code: 18 });
-  // The hardware health check can take a minute to see the event.
-  await shows(".operation", "Evacuate node3");
+  // The hardware health check runs every two minutes.
+  await page.locator(".operation", { hasText: "Evacuate node3" }).waitFor({ timeout: 240_000 });
   await shows(".operation", /Evacuate node3\s+failed/);
   const atOnce = [
     said("node3 has a hardware fault"),
