@@ -128,7 +128,8 @@ final class NoHarm extends Invariant {
                 contact.renewedAt = now;
                 contact.renewedBy = cluster.agent(machine.id()).orElseThrow().voters();
             } else if (!machine.mayGuardStandIn()
-                    || isEmpty(machine)
+                    // A guard does not renew for an empty host, which may still receive a guest before its lease ends.
+                    || !machine.hypervisor().hasGuestsInMemory()
                     || !machine.disk().isWell()
                     || machine.disk().wasWiped()
                     || machine.agent().isResponsive()) {
@@ -137,11 +138,6 @@ final class NoHarm extends Invariant {
             boolean isInTouch = isInTouch(machine, granting) || isGuardInTouch(contact, machine, granting, now);
             follow(contact, machine, contact.hasRenewed && isInTouch, now);
         }
-    }
-
-    /** A guard does not renew the lease of an empty host, which may still receive a guest before that lease ends. */
-    private static boolean isEmpty(Machine machine) {
-        return machine.hypervisor().memoryTaken() == 0;
     }
 
     /** Settings travel only through ZooKeeper. */

@@ -37,9 +37,6 @@ final class RecoveryCheck {
     /** The status shows for so long that VMs have failed to start or arrive on a host. */
     private static final long BLAME_LASTS = 10 * 60 * SECOND;
 
-    /** VMs that an update has saved may wait this long for their host, and must then fail over. */
-    private static final long REBOOT_WAIT = 30 * 60 * SECOND;
-
     private static final long UNREST_MOST = 3 * 3600 * SECOND;
 
     private static final String WITH_MAJORITY = "runs with a majority";
@@ -125,15 +122,11 @@ final class RecoveryCheck {
         };
         Optional<Violation> failure = await(check, 0, objection);
         unaided.excuses().forEach(checks.tally()::excused);
-        return failure.isEmpty() && savedVm().isPresent()
-                ? await(check, REBOOT_WAIT, () -> objection.get().or(this::savedVm))
-                : failure;
-    }
-
-    private Optional<String> savedVm() {
-        return unaided.excuses().contains(Excuse.SAVED_FOR_REBOOT)
-                ? Optional.of("a saved VM still waits for its host's reboot")
-                : Optional.empty();
+        // That excuse expires, and the VM must then fail over.
+        while (failure.isEmpty() && !checks.isBroken() && unaided.excuses().contains(Excuse.SAVED_FOR_REBOOT)) {
+            failure = await(check, 0, objection);
+        }
+        return failure;
     }
 
     /** Returns the hosts that nobody switches on: the dead ones, or else those that the cluster must power on. */

@@ -5,6 +5,7 @@ import io.drover.coordination.RecordKind;
 import io.drover.model.BackOff;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Purpose;
@@ -23,6 +24,7 @@ import io.drover.sim.shell.Ledger;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestFaults;
+import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimHypervisor;
 import java.time.Duration;
 import java.util.Collection;
@@ -33,6 +35,9 @@ import java.util.Optional;
 
 /** Says which VMs a cluster has to run without anybody's help. It goes by what really happened, not by the status. */
 final class Unaided {
+    /** VMs that an update has saved may wait this long after the order to reboot their host. */
+    private static final Duration REBOOT_WAIT = Duration.ofMinutes(30);
+
     private final SimCluster cluster;
     private final Ensemble records;
     private final RivalCopies rivals;
@@ -116,12 +121,12 @@ final class Unaided {
             return Optional.of(Excuse.CONFLICTING_COPY);
         } else if (awaitsConfirmation(cluster, vm.id())) {
             return Optional.of(Excuse.STRICT_FENCING);
-        } else if (isSavedForReboot(vm)) {
-            return Optional.of(Excuse.SAVED_FOR_REBOOT);
         } else if (vm.failed() && awaitsRetry(vm)) {
             return Optional.of(Excuse.FAILS_BY_ITSELF);
         } else if (vm.spec().isWatched() || vm.spec().priority() == Priority.NO_AUTO_START || waitsForItsHost(vm)) {
             return Optional.of(Excuse.STARTED_ONLY_BY_A_PERSON);
+        } else if (isSavedForReboot(vm)) {
+            return Optional.of(Excuse.SAVED_FOR_REBOOT);
         }
         Optional<NodeId> home =
                 vm.spec().isProtected() ? Optional.empty() : vm.phase().node();
@@ -175,12 +180,18 @@ final class Unaided {
 
     /** A host that has failed during its reboot looks like one that is still installing updates. */
     private boolean isSavedForReboot(VmRecord vm) {
-        return vm.isParked()
+        return vm.isParked() && vm.phase().nodes().stream().anyMatch(this::isAwaitedAfterReboot);
+    }
+
+    private boolean isAwaitedAfterReboot(NodeId host) {
+        Machine machine = cluster.machine(host);
+        return !machine.isPowered()
                 && records.truth(RecordKey.CONFIG)
                         .flatMap(settings -> settings.maintenanceLead().turn())
-                        .filter(turn -> turn.reboot().isPresent()
-                                && vm.phase().nodes().contains(turn.node())
-                                && !cluster.machine(turn.node()).isPowered())
+                        .filter(turn -> turn.node().equals(host))
+                        .flatMap(HostTurn::reboot)
+                        .filter(order ->
+                                machine.clock().instant().isBefore(order.at().plus(REBOOT_WAIT)))
                         .isPresent();
     }
 

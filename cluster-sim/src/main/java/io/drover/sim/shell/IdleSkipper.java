@@ -15,7 +15,6 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.settings.BalanceMode;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.DesiredState;
-import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
@@ -112,17 +111,17 @@ final class IdleSkipper {
     private boolean isQuiet(Machine machine) {
         Optional<SimAgent> found = cluster.agent(machine.id());
         if (found.isEmpty() || machine.agent().isFrozen()) {
-            return !hasGuestsInMemory(machine) && !machine.mayGuardStandIn();
+            return !machine.hypervisor().hasGuestsInMemory() && !machine.mayGuardStandIn();
         }
         SimAgent agent = found.get();
         if (agent.incarnation() == 0) {
-            return !agent.store().canConnect() && !hasGuestsInMemory(machine);
+            return !agent.store().canConnect() && !machine.hypervisor().hasGuestsInMemory();
         }
         boolean isHeld = agent.leaseState() == LeaseState.HELD && isSafe(agent) && isRenewedByMajority(agent);
         boolean isCutOff = agent.leaseState() != LeaseState.HELD
                 && agent.leaseState() != LeaseState.ENDING
                 && !isAboutToBeGranted(agent)
-                && !hasGuestsInMemory(machine);
+                && !machine.hypervisor().hasGuestsInMemory();
         return agent.isAtRest() && (isHeld || isCutOff);
     }
 
@@ -163,15 +162,6 @@ final class IdleSkipper {
                         .answer())
                 .filter(answer -> answer instanceof LeaseVoter.Answer.Granted)
                 .isPresent();
-    }
-
-    private static boolean hasGuestsInMemory(Machine machine) {
-        for (GuestStatus guest : machine.hypervisor().guests()) {
-            if (guest.state().isInMemory()) {
-                return true;
-            }
-        }
-        return false;
     }
 
     private boolean isAsItShouldBe(VmRecord vm) {

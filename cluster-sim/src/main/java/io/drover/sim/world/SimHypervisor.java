@@ -164,6 +164,11 @@ public final class SimHypervisor {
         return taken;
     }
 
+    /** Returns whether any guest, or any conflicting copy of one, is neither off nor saved. */
+    public boolean hasGuestsInMemory() {
+        return guests().stream().anyMatch(guest -> guest.state().isInMemory());
+    }
+
     /** Returns the bytes available to new guests. */
     public long memoryFree() {
         return Math.max(0, machine.memory() - memoryTaken());
