@@ -119,20 +119,20 @@ needs_of() { # PART
     has_history_for "$1" || die "$1 needs the history of the repository"
     needs_to_build
     case $1 in
-        fast | usual | search | regressions | defects | mistakes | seeds | crashes | damage | reproducible) ;;
+        fast | usual | search* | regressions | defects | mistakes | seeds | crashes | damage | reproducible) ;;
         upgrade-*)
             needs_qemu
             # Releases up to 0.4.0 assemble their demonstration guest.
             needs as binutils
             ;;
         clusters | long-clusters) needs_of_classes "$(cluster_tests | class_names | paste -sd , -)" ;;
-        extended)
+        extended*)
             needs bindfs bindfs
             needs_qemu
             needs_peers
             ;;
-        samba)
-            needs_root samba
+        samba*)
+            needs_root "$1"
             needs_samba
             needs_kdc
             needs_qemu

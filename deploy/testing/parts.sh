@@ -7,8 +7,8 @@ is_ci() { [[ ${CI:-} == true ]]; }
 
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
-    printf '%s\n' extended search clusters samba page situations replicas login scripts procedures-hosts \
-        procedures-vms quickstart quickstart-hyperv
+    printf '%s\n' extended extended-slow search search-slow clusters samba samba-slow page situations replicas \
+        login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv
     upgrade_parts | sed -n '$p'
 }
 
@@ -55,7 +55,8 @@ parts_for_paths() {
 # than 30, because .ci/run would never have time for it.
 minutes_of() { # PART
     case $1 in
-        usual | packages | PlantedMistakes* | scripts | extended | samba | soak | seeds | ChangingHosts*) echo 30 ;;
+        usual | extended* | search* | samba* | scripts | packages | soak | seeds) echo 30 ;;
+        PlantedMistakes* | ChangingHosts*) echo 30 ;;
         *) echo 25 ;;
     esac
 }
@@ -205,10 +206,13 @@ run_part() { # PART
         fast) run_tests -Dtest.tags='none()' -Dcontract.seeds=3 ;;
         usual) run_usual ;;
         regressions) run_classes ScenariosTest ;;
-        extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release | samba)' ;;
-        search) run_tests -Pfull -Dtest.tags='search & !release' ;;
+        extended) run_tests "$retry" -Dtest.tags='extended & !(laboratory | release | samba | slow)' ;;
+        extended-slow) run_tests "$retry" -Dtest.tags='extended & slow & !(laboratory | release | samba)' ;;
+        search) run_tests -Pfull -Dtest.tags='search & !(release | slow)' ;;
+        search-slow) run_tests -Pfull -Dtest.tags='search & slow & !release' ;;
         clusters) run_clusters 'laboratory & !(smoke | release | samba)' ;;
-        samba) run_clusters 'samba & !release' ;;
+        samba) run_clusters 'samba & !(release | slow)' ;;
+        samba-slow) run_clusters 'samba & slow & !release' ;;
         long-clusters) run_clusters 'laboratory & release & !soak' ;;
         seeds)
             run_classes FuzzTest,RewordingTest,SimulatedEnsembleContractTest,WorldHypervisorContractTest \

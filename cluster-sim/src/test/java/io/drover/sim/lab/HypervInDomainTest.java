@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.Isolated;
  */
 @WithClusters
 @Tag("samba")
+@Tag("slow")
 @Isolated("it measures time")
 class HypervInDomainTest {
     private static final List<String> HOSTS = List.of("node1", "node2");

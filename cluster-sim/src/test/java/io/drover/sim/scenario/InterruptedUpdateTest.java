@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -48,6 +50,8 @@ class InterruptedUpdateTest {
     @ParameterizedTest
     @MethodSource("matrix")
     @Tag("search")
+    @Tag("slow")
+    @Execution(ExecutionMode.CONCURRENT)
     void everyEventInEveryStep(int hosts, UpdateInterruption event, int host, UpdateTrial.Step step) {
         compare(new Case(hosts, event, host), step);
     }

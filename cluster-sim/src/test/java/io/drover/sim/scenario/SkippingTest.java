@@ -9,6 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -25,6 +27,8 @@ class SkippingTest {
     @ParameterizedTest
     @MethodSource("shortScenarios")
     @Tag("extended")
+    @Tag("slow")
+    @Execution(ExecutionMode.CONCURRENT)
     void aScenarioEndsTheSameWithoutSkips(Path file) {
         Result slow = playWithoutSkips(read(file));
 
