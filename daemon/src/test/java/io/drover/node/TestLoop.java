@@ -27,6 +27,9 @@ public final class TestLoop implements Loop {
             new PriorityQueue<>(Comparator.comparing(Timer::at).thenComparing(Timer::number));
     private Duration slept = Duration.ZERO;
     private Duration passed = Duration.ZERO;
+    private Duration hung = Duration.ZERO;
+    private long readingsUntilHang;
+    private Runnable hang = () -> {};
     private long timersSet;
     private boolean isRunning;
     private Optional<Throwable> failure = Optional.empty();
@@ -41,9 +44,26 @@ public final class TestLoop implements Loop {
         return FIRST.plus(passed);
     }
 
+    /**
+     * Makes the process hang just before a later call of {@link #nanos} returns. Timers do not count that time.
+     *
+     * @param reading which call, starting at 1
+     * @param meanwhile what other processes have done by the end of the hang
+     */
+    public void hangAtReading(int reading, Duration length, Runnable meanwhile) {
+        readingsUntilHang = reading;
+        hang = () -> {
+            hung = hung.plus(length);
+            meanwhile.run();
+        };
+    }
+
     @Override
     public long nanos() {
-        return FIRST_NANOS + passed.toNanos();
+        if (--readingsUntilHang == 0) {
+            hang.run();
+        }
+        return FIRST_NANOS + passed.plus(hung).toNanos();
     }
 
     @Override

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /**
@@ -19,8 +20,8 @@ import java.util.function.Predicate;
  * leaves its last values behind. The contents are useless after a reboot. Thread-safe, but only one thread of one
  * process may write deadlines.
  *
- * <p>The deadlines are protected by a checksum and a counter that is odd during a write. Every other word is
- * independent.
+ * <p>The deadlines are protected by a checksum and a counter that is odd during a write. Readers then use a copy of the
+ * previous deadlines, because an agent may hang or end in the middle of a write. Every other word is independent.
  */
 public final class GuardPage {
     public static final int BYTES = 4096;
@@ -65,8 +66,13 @@ public final class GuardPage {
 
     private static final int SAVES = 32;
 
-    /** From here to the end of the page, each word is zero or names a guest that was paused or saved for the lease. */
+    /** From here to the copy, each word is zero or names a guest that was paused or saved for the lease. */
     private static final int AT_HELD_GUESTS = 512;
+
+    /** The distance from the deadlines and their checksum to their copy, which ends the page. */
+    private static final int TO_COPY = BYTES - Long.BYTES - AT_CHECKSUM;
+
+    private static final int AT_COPY = AT_INCARNATION + TO_COPY;
 
     /** A measurement is one word: microseconds in the low bits, the guest count above them. */
     private static final int MICROS_BITS = 40;
@@ -108,32 +114,55 @@ public final class GuardPage {
 
     /** Publishes the self-fencing deadlines. Called by the agent. */
     public void write(Deadlines deadlines) {
-        long count = get(AT_COUNT) | 1; // The counter is already odd if an agent was killed during a write.
-        set(AT_COUNT, count);
+        writeIf(deadlines, () -> true);
+    }
+
+    /**
+     * Publishes the deadlines, unless they have become outdated. Called by the agent.
+     *
+     * @param isCurrent asked at the last moment
+     * @return false if the previous deadlines still apply
+     */
+    public boolean writeIf(Deadlines deadlines, BooleanSupplier isCurrent) {
+        long count = get(AT_COUNT) | 1;
+        // After an unfinished write, the counter is already odd, and only the copy is valid.
+        if (get(AT_COUNT) != count) {
+            for (int at = AT_INCARNATION; at <= AT_CHECKSUM; at += Long.BYTES) {
+                set(at + TO_COPY, get(at));
+            }
+            set(AT_COUNT, count);
+        }
         set(AT_INCARNATION, deadlines.incarnation());
         set(AT_HOLD, deadlines.holdAt());
         set(AT_KILL, deadlines.killAt());
         set(AT_CLEAR, deadlines.clearAt());
         set(AT_CHECKSUM, checksum(deadlines, count + 1));
+        if (!isCurrent.getAsBoolean()) {
+            return false;
+        }
         set(AT_COUNT, count + 1);
+        return true;
     }
 
     /**
      * Reads the latest deadlines, as postponed by the guard's own renewals.
      *
-     * @return empty if none were written yet or the writer stalled during a write, in which case the deadlines read
-     *     earlier still apply
+     * @return empty if none were written yet or they are not whole, as when an agent up to 0.5.0 stalls during a write;
+     *     the deadlines read earlier then still apply
      */
     public Optional<Deadlines> read() {
         for (int tries = 0; tries < READ_TRIES; tries++) {
             long count = get(AT_COUNT);
-            Deadlines found = new Deadlines(get(AT_INCARNATION), get(AT_HOLD), get(AT_KILL), get(AT_CLEAR));
-            long checksum = get(AT_CHECKSUM);
-            Deadlines extended = standIn().applyTo(found, count);
-            if (count == 0) {
+            long write = lastFinished(count);
+            int offset = write == count ? 0 : TO_COPY;
+            Deadlines found = new Deadlines(
+                    get(AT_INCARNATION + offset), get(AT_HOLD + offset), get(AT_KILL + offset), get(AT_CLEAR + offset));
+            long checksum = get(AT_CHECKSUM + offset);
+            Deadlines extended = standIn().applyTo(found, write);
+            if (write == 0) {
                 return Optional.empty();
             }
-            boolean isWhole = (count & 1) == 0 && get(AT_COUNT) == count && checksum == checksum(found, count);
+            boolean isWhole = get(AT_COUNT) == count && checksum == checksum(found, write);
             if (isWhole) {
                 return Optional.of(extended);
             }
@@ -141,9 +170,13 @@ public final class GuardPage {
         return Optional.empty();
     }
 
-    /** Returns a number that changes whenever the agent writes deadlines; 0 before the first. */
+    /** Returns a number that changes whenever the agent finishes a write of deadlines; 0 before the first. */
     public long writes() {
-        return get(AT_COUNT);
+        return lastFinished(get(AT_COUNT));
+    }
+
+    private static long lastFinished(long count) {
+        return count & ~1L;
     }
 
     public StandInPage standIn() {
@@ -200,12 +233,12 @@ public final class GuardPage {
 
     /**
      * Records that a guest was paused or saved for the lease, for an agent that has not seen it happen. There is room for
-     * 448 guests; further ones are not recorded.
+     * 443 guests; further ones are not recorded.
      */
     public void noteHeld(VmId vm) {
         long mark = mark(vm.value());
         int at = AT_HELD_GUESTS;
-        while (at < BYTES && get(at) != mark && !WORD.compareAndSet(page, at, 0L, mark)) {
+        while (at < AT_COPY && get(at) != mark && !WORD.compareAndSet(page, at, 0L, mark)) {
             at += Long.BYTES;
         }
     }
@@ -213,7 +246,7 @@ public final class GuardPage {
     /** Forgets all guests but these, and returns those of them that were paused or saved for the lease. */
     public List<VmId> keepHeld(List<VmId> guests) {
         List<VmId> held = new ArrayList<>();
-        for (int at = AT_HELD_GUESTS; at < BYTES; at += Long.BYTES) {
+        for (int at = AT_HELD_GUESTS; at < AT_COPY; at += Long.BYTES) {
             long word = get(at);
             if (word != 0) {
                 Optional<VmId> guest =

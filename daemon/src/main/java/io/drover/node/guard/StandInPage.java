@@ -83,6 +83,11 @@ public final class StandInPage {
         page.set(AT_EXTENDED_WRITE, write);
     }
 
+    /** Returns a number that changes with each {@link #extend}. */
+    public long lastExtension() {
+        return page.get(AT_EXTENDED_KILL);
+    }
+
     /** Returns the deadlines if the guard has postponed them since the agent's last write. */
     public Optional<Deadlines> extended() {
         return page.get(AT_EXTENDED_WRITE) == page.writes() ? page.read() : Optional.empty();

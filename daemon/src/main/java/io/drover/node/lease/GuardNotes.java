@@ -9,15 +9,22 @@ import io.drover.model.node.LeaseState;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
 import java.time.Duration;
+import java.util.Optional;
 
-/**
- * Publishes lease information to the guard, and reads what the guard has done.
- *
- * @param page where the guard reads it
- */
-record GuardNotes(GuardPage page) {
+/** Publishes lease information to the guard, and reads what the guard has done. */
+final class GuardNotes {
     /** A guard looks again as soon as it has an answer, and a large host takes about this long to give one. */
     private static final Duration STILL_FOR = Duration.ofSeconds(1);
+
+    private final GuardPage page;
+
+    /** Confined to the lease's loop. */
+    private long knownExtension;
+
+    GuardNotes(GuardPage page) {
+        this.page = page;
+    }
+
     /** Publishes the terms that determine how long the guard may feed a watchdog. */
     void terms(LeaseTerms terms) {
         Duration shortest = new Drift(terms.driftPpm()).shortest(terms.duration());
@@ -25,15 +32,29 @@ record GuardNotes(GuardPage page) {
         page.standIn().setRenewEvery(terms.renewEvery());
     }
 
-    /** Publishes the deadlines. Once the lease is long expired, the agent gets some time to save paused guests. */
-    void end(LeaseHolder holder, LeaseMoments latest, long now) {
-        if (latest.exists()) {
-            // An agent that has no incarnation yet passes on the lease of the last one.
-            long incarnation = holder.incarnation() == 0 ? incarnation() : holder.incarnation();
-            Deadlines end = deadlines(incarnation, latest, holder.terms());
-            boolean isSaving = latest.state(now) == LeaseState.GIVEN_UP;
-            page.write(isSaving ? end.clearingLater(Timeouts.SAVING) : end);
+    /** Returns the deadlines if the guard has postponed them. The next {@link #end} must include them. */
+    Optional<Deadlines> takeExtension() {
+        knownExtension = page.standIn().lastExtension();
+        return page.standIn().extended();
+    }
+
+    /**
+     * Publishes the deadlines. Once the lease is long expired, the agent gets some time to save paused guests.
+     *
+     * @return false if nothing was published, because the agent has hung since {@link #takeExtension}, and would cancel
+     *     the renewals that the guard has made meanwhile
+     */
+    boolean end(LeaseHolder holder, LeaseMoments latest, long now) {
+        if (!latest.exists()) {
+            return true;
         }
+        // An agent that has no incarnation yet passes on the lease of the last one.
+        long incarnation = holder.incarnation() == 0 ? incarnation() : holder.incarnation();
+        Deadlines end = deadlines(incarnation, latest, holder.terms());
+        boolean isSaving = latest.state(now) == LeaseState.GIVEN_UP;
+        return page.writeIf(
+                isSaving ? end.clearingLater(Timeouts.SAVING) : end,
+                () -> page.standIn().lastExtension() == knownExtension);
     }
 
     private static Deadlines deadlines(long incarnation, LeaseMoments moments, LeaseTerms terms) {

@@ -205,8 +205,9 @@ public final class LeaseKeeper {
 
     /** Returns whether guests run under a lease that nobody renews until {@link #resume} or {@link #joined}. */
     public boolean isUnattended() {
-        LeaseCount now = currentCount();
-        return now.incarnation() == 0 && now.inherited().state(loop.nanos()) == LeaseState.HELD;
+        long now = loop.nanos();
+        LeaseCount current = currentCount();
+        return current.incarnation() == 0 && current.inherited().state(now) == LeaseState.HELD;
     }
 
     private void renewAs(long incarnation) {
@@ -306,12 +307,14 @@ public final class LeaseKeeper {
 
     /** Returns the lease state at the current clock time. */
     public LeaseState state() {
-        return currentCount().own().state(loop.nanos());
+        long now = loop.nanos();
+        return currentCount().own().state(now);
     }
 
     /** Returns an incarnation's lease state, which is {@link LeaseState#NONE} before its first promise. */
     public LeaseState state(long incarnation) {
-        return currentCount().state(incarnation, loop.nanos());
+        long now = loop.nanos();
+        return currentCount().state(incarnation, now);
     }
 
     /** Returns whether a voter has reported the incarnation as revoked. */
@@ -468,7 +471,10 @@ public final class LeaseKeeper {
         isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD && !isEarlierNeeded;
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
-        guard.end(holder, own.orLater(inherited), loop.nanos());
+        if (!guard.end(holder, own.orLater(inherited), loop.nanos())) {
+            counted();
+            return;
+        }
         vote.judge(holder, loop.nanos());
         long votersVersion = isEarlierOver ? holder.votersVersion() : 0;
         count = new LeaseCount(holder.incarnation(), own, inherited, holder.isRevoked(), votersVersion);
@@ -482,14 +488,20 @@ public final class LeaseKeeper {
         long now = loop.nanos();
         LeaseState state = count.own().state(now);
         if (state != told) {
+            if (!guard.end(holder, count.own().orLater(count.inherited()), now)) {
+                check();
+                return;
+            }
             told = state;
-            guard.end(holder, count.own().orLater(count.inherited()), now);
             onChange.run();
         }
         count.own().changesAt(now).ifPresent(stateChange::set);
     }
 
-    /** After a hang, other threads may ask before the lease's loop has seen what the guard has obtained. */
+    /**
+     * After a hang, other threads may ask before the lease's loop has seen what the guard has obtained. For a state, read
+     * the clock first, or a hang between the two would show a renewed lease as expired.
+     */
     private LeaseCount currentCount() {
         // In this order, because the loop updates the count before its write cancels the extension.
         return page.standIn().extended().map(this::countWith).orElse(count);
@@ -501,7 +513,7 @@ public final class LeaseKeeper {
 
     /** Must precede each write of the deadlines. */
     private void adoptExtension() {
-        page.standIn().extended().ifPresent(extended -> {
+        guard.takeExtension().ifPresent(extended -> {
             count = countWith(extended);
             permit.wasUsed(loop.nanos());
             if (extended.incarnation() == holder.incarnation()) {

@@ -85,6 +85,34 @@ class GuardPageTest {
         assertThat(page.boot()).isZero();
     }
 
+    @Test
+    void unfinishedWritesLeaveThePreviousDeadlines() {
+        Deadlines next = new Deadlines(2, 20, 21, 26);
+        page.writeIf(next, () -> false);
+        assertThat(page.read()).isEmpty();
+        page.write(DEADLINES);
+        long writes = page.writes();
+
+        page.writeIf(next, () -> false);
+        page.writeIf(next, () -> false);
+        page.keepHeld(List.of());
+        assertThat(new GuardPage(memory).read()).contains(DEADLINES);
+        assertThat(page.writes()).isEqualTo(writes);
+
+        page.write(next);
+        assertThat(page.read()).contains(next);
+    }
+
+    /** An earlier release makes the counter odd without a copy. */
+    @Test
+    void copyOfAnOlderWriteIsNotRead() {
+        page.write(DEADLINES);
+        page.write(new Deadlines(2, 20, 21, 26));
+        memory.putLong(16, page.writes() + 1);
+
+        assertThat(page.read()).isEmpty();
+    }
+
     /** A page of which only a part was written, as after a loss of power, looks complete by its counter. */
     @Test
     void deadlinesOfWhichOneWordIsAnotherAreNotRead() {

@@ -101,6 +101,14 @@ class StandInTest extends LeaseKeeperFixture {
     }
 
     @Test
+    void agentThatStopsDuringAWriteKeepsItsLease() {
+        assertThat(file.writeIf(new Deadlines(2, 1, 2, 3), () -> false)).isFalse();
+
+        assertThat(leftAfter(50)).isPositive();
+        assertThat(deadlines().incarnation()).isEqualTo(1);
+    }
+
+    @Test
     void hostWithoutGuestsIsNotRenewed() {
         guests = 0;
         assertThat(leftAfter(3)).isNegative();
