@@ -64,7 +64,7 @@ public final class AntiAffinityRepair {
                 && rule.vms().stream()
                         .allMatch(member -> round.operationOn(member).isEmpty())
                 && !AutoMoves.rest(round, rule.vms())
-                && !RuleRepair.mayMove(round, vm.id());
+                && !RuleRepair.mayInvolve(round, vm.id());
     }
 
     /** Returns whether a host is fit to return to, and the VM would break none of its rules there. */

@@ -67,7 +67,7 @@ public final class Failback {
                         .allMatch(member ->
                                 member.phase().node().equals(Optional.of(owner)) && AutoMoves.isSteady(round, member))
                 && !AutoMoves.rest(round, round.affinity().group(vm.id()))
-                && !RuleRepair.mayMove(round, vm.id())
+                && !RuleRepair.mayInvolve(round, vm.id())
                 && !hasWaitingPartner(round, vm.id());
         if (!ready) {
             return;

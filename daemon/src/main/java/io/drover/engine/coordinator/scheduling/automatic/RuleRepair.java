@@ -301,14 +301,18 @@ public final class RuleRepair {
     }
 
     /**
-     * Returns whether a repair may yet move this VM: a rule near it is broken, and VMs linked to it are moving or have
-     * just moved. The next step of a repair waits for the reports of the last one.
+     * Returns whether an unfinished repair may involve this VM. Either it has just moved, perhaps to make room, or a rule
+     * near it is broken, and VMs linked to it are moving or have just moved. The next step of a repair waits for the
+     * reports of the last one.
      */
-    static boolean mayMove(Round round, VmId vm) {
+    static boolean mayInvolve(Round round, VmId vm) {
         Set<VmId> concerned = concerned(round);
+        if (concerned.isEmpty()) {
+            return false;
+        }
         Set<VmId> moved = OperationHistory.movedAutomatically(round, Operation.IDLE_LIMIT);
-        return !concerned.isEmpty()
-                && Repair.components(linked(round, concerned), round.affinity()).stream()
+        return moved.contains(vm)
+                || Repair.components(linked(round, concerned), round.affinity()).stream()
                         .filter(component ->
                                 component.contains(vm) && component.stream().anyMatch(concerned::contains))
                         .flatMap(Set::stream)
