@@ -11,7 +11,7 @@ import java.util.Set;
  * The result of one successful poll of a hypervisor. Unlike the agent's inventory, it is current also for guests with a
  * call in progress.
  *
- * @param at by the agent's clock
+ * @param at when the poll was requested, by the agent's clock
  * @param guests by their names in the cluster; the vitals of owned guests account for hanging disks
  * @param owned the guests whose records name this node
  */

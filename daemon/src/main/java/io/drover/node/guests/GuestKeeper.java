@@ -289,7 +289,7 @@ public final class GuestKeeper {
         }
         List<NodeDecision> decisions = core.on(event, loop.instant());
         if (event instanceof NodeEvent.Looked looked) {
-            poll.answered(looked, others.diskEffects(), loop.instant());
+            poll.answered(looked, others.diskEffects());
         }
         decisions.forEach(this::carryOut);
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.

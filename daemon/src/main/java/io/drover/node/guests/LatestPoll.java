@@ -4,7 +4,6 @@ import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeEvent;
 import io.drover.engine.agent.SeenVm;
 import io.drover.model.NodeId;
-import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.vm.GuestStatus;
@@ -25,9 +24,6 @@ import java.util.function.BiFunction;
 
 /** Keeps the last successful poll of the hypervisor. Runs on the node's loop, except for the getters. */
 final class LatestPoll {
-    /** A slow answer may describe any moment since the request, so it is dated at most this long after the request. */
-    private static final Duration ANSWER_TIME = Duration.ofSeconds(1);
-
     private static final Duration GAP = Duration.ofSeconds(3);
 
     private final NodeId self;
@@ -51,7 +47,7 @@ final class LatestPoll {
     }
 
     /** Call this after the core has handled the answer, because the core decides which guest is which VM. */
-    void answered(NodeEvent.Looked answer, BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects, Instant now) {
+    void answered(NodeEvent.Looked answer, BiFunction<VmSpec, GuestStatus, GuestStatus> diskEffects) {
         if (answer.id() != requestId) {
             return;
         }
@@ -73,7 +69,8 @@ final class LatestPoll {
                 owned.add(known.vm());
             }
         }
-        GuestPoll poll = new GuestPoll(TimeOrder.earlier(now, requestedAt.plus(ANSWER_TIME)), guests, owned);
+        // The answer may describe any moment since the request. A later time could hide a gap before the next poll.
+        GuestPoll poll = new GuestPoll(requestedAt, guests, owned);
         boolean followsGap =
                 latest.filter(last -> last.at().plus(GAP).isAfter(poll.at())).isEmpty();
         recent = followsGap ? List.of(poll) : List.of(recent.get(0), poll);
