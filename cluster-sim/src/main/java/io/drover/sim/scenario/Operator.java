@@ -225,6 +225,10 @@ final class Operator {
             // Its memory is older than its disks, so it can only be turned off.
             return Stream.of(new Act.Stop(vm.id(), true));
         }
+        if (vm.failed() && cluster.world().outsider().hasDevice(vm.id())) {
+            // The error names the device. In a large cluster, the relocations may never reach the host that has it.
+            return Stream.of(new Act.PassThrough(vm.id(), false), new Act.Start(vm.id()));
+        }
         boolean isLeftToAPerson = vm.failed()
                 || isPausedOnOwner(vm)
                 || vm.has(OutsideAct.Kind.SAVED)
