@@ -116,7 +116,8 @@ final class SimAvailability implements Checks.Availability {
                             .hypervisor()
                             .guests()
                             .containsAll(polls.get(polls.size() - 1).guests().values())) {
-                log.extendTo(now);
+                // A poll that is requested at this very moment must still count as new.
+                log.extendTo(now.minusMillis(1));
             }
         }
 
