@@ -24,8 +24,11 @@ public record UpdatedHost(ClusterView view, NodeView host) {
     /** VMs stay saved this long for a reboot that does not begin. It is longer because they would lose their memory. */
     private static final Duration SAVED_FOR_REBOOT = Duration.ofMinutes(10);
 
-    /** VMs that could start elsewhere wait this long for a host that has gone down for its reboot. */
+    /** Saved VMs that could start elsewhere wait this long for a host that has gone down for its reboot. */
     private static final Duration SAVED_DURING_REBOOT = Duration.ofMinutes(30);
+
+    /** VMs that were shut down have no memory to lose, so they wait only as long as an ordinary reboot takes. */
+    private static final Duration SHUT_DOWN_DURING_REBOOT = Duration.ofMinutes(4);
 
     /** How long VMs wait for the leader to resume their host, so that they start where they were. */
     private static final Duration RESUME_WAIT = Duration.ofSeconds(30);
@@ -93,6 +96,12 @@ public record UpdatedHost(ClusterView view, NodeView host) {
                                 .filter(at -> view.now().isBefore(at.plus(limit)))
                                 .isPresent());
         return isRebootDue || ((isWorkedOn || isDraining || isAboutToResume()) && !NodeStates.isGone(host.record()));
+    }
+
+    /** Returns whether the host has been down for longer than an ordinary reboot takes. */
+    public boolean isOverdue() {
+        return NodeStates.isGone(host.record())
+                && !view.now().isBefore(SignsOfLife.lastOrKnown(host, view).plus(SHUT_DOWN_DURING_REBOOT));
     }
 
     private boolean isAboutToResume() {

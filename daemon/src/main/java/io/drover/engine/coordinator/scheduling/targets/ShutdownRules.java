@@ -137,9 +137,8 @@ public final class ShutdownRules {
         boolean failsOver = NodeStates.isGone(node.record())
                 && vm.spec().failsOver()
                 && !List.copyOf(vm.spec().possibleOwners()).equals(List.of(node.id()));
-        return node.record().isPausedByUpdate()
-                && !host.keepsVmsStopped()
-                && (host.isUp() || !vm.isParked() || failsOver);
+        boolean hasWaitedEnough = !host.keepsVmsStopped() || (failsOver && !vm.isParked() && host.isOverdue());
+        return node.record().isPausedByUpdate() && hasWaitedEnough && (host.isUp() || !vm.isParked() || failsOver);
     }
 
     /** Returns whether a drain has shut a VM down and owes it a start. An administrator's drain does once it is resumed. */
