@@ -126,7 +126,7 @@ final class NodeRequests {
         if (alone && !isAnotherJoining(view, request.node())) {
             return Optional.of(Verdicts.refused(
                     what,
-                    "it is the last node that is up: no other host could take its VMs",
+                    whyAlone(view, request.node()),
                     view.nodes().values().stream()
                             .filter(other -> !other.id().equals(node.id()))
                             .flatMap(other -> Remedies.toOpen(other, view).stream())
@@ -135,6 +135,18 @@ final class NodeRequests {
                     "to switch the whole cluster off: drover cluster stop"));
         }
         return Optional.empty();
+    }
+
+    /** A host can be up and still take no VMs, for example while its watchdog process starts. */
+    private static String whyAlone(ClusterView view, NodeId node) {
+        return view.nodes().values().stream()
+                .filter(other -> !other.id().equals(node)
+                        && !other.record().witness()
+                        && NodeStates.of(other, view) == NodeState.UP)
+                .flatMap(other -> NodeStates.closed(other, view).map(why -> other.id() + " " + why).stream())
+                .findFirst()
+                .map(why -> "no other host could take its VMs: " + why)
+                .orElse("it is the last node that is up: no other host could take its VMs");
     }
 
     private static Verdict ofWitness(String what, NodeId node) {

@@ -136,6 +136,16 @@ class DrainRequestsTest {
     }
 
     @Test
+    void refusedDrainSaysWhyAHostThatIsUpTakesNoVms() {
+        ClusterModel cluster = ClusterModel.of(2).running("vm1", "hv1", 4);
+        cluster.host("hv2").closedFor("has no watchdog process");
+        cluster.ticks(1);
+
+        assertThat(cluster.refused(Requests.drain("hv1")).why())
+                .isEqualTo("no other host could take its VMs: hv2 has no watchdog process");
+    }
+
+    @Test
     void drainOfTheOnlyNodeIsRefusedEvenWhileItJoins() {
         ClusterModel cluster = ClusterModel.of(1).running("vm1", "hv1", 4).newCoordinator();
 
