@@ -41,6 +41,11 @@ final class RecentFacts<T> {
     }
 
     boolean wasTrue(T subject) {
-        return current.contains(subject) || trueAt.getOrDefault(subject, Long.MIN_VALUE) > kernel.now() - memory;
+        return wasTrue(subject, kernel.now());
+    }
+
+    /** Returns whether a decision that was made at this time, in nanoseconds, could rest on the fact. */
+    boolean wasTrue(T subject, long decidedAt) {
+        return current.contains(subject) || trueAt.getOrDefault(subject, Long.MIN_VALUE) > decidedAt - memory;
     }
 }

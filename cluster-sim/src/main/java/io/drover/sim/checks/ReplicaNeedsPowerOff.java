@@ -17,7 +17,7 @@ import java.util.Optional;
  * said so. Hyper-V fails over only after that write, and nothing else gives the VM another host. No excuse applies.
  */
 final class ReplicaNeedsPowerOff extends Invariant {
-    /** The age that a device's answer and the write that rests on it may have together, in nanoseconds. */
+    /** How old a device's answer may be when the write that rests on it reaches ZooKeeper, in nanoseconds. */
     private static final long NEWS = 40_000_000_000L;
 
     private final Map<NodeId, Integer> powerCyclesAtJoin = new HashMap<>();
@@ -66,7 +66,9 @@ final class ReplicaNeedsPowerOff extends Invariant {
                 .truth(RecordKey.of(old))
                 .filter(NodeRecord::isConfirmedOff)
                 .isPresent();
-        return isConfirmed || withoutPower.wasTrue(old)
+        // ZooKeeper may commit the write long after receiving it. The host has not joined since, as is checked above.
+        long receivedAt = cluster.world().ensemble().writes().lastReceivedAt();
+        return isConfirmed || withoutPower.wasTrue(old, receivedAt)
                 ? Optional.empty()
                 : Optional.of("nobody has found that host off");
     }

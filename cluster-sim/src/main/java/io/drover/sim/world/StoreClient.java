@@ -287,13 +287,17 @@ public final class StoreClient implements RecordStore {
         int of = link.server;
         int mine = link.connection;
         link.send(() -> ensemble.writes()
-                .propose(of, mine, new WritePipeline.Proposal(writes, writeId, mySession, writer, epoch, of, result -> {
-                    long zxid = ensemble.appliedBy(of);
-                    link.reply(id, () -> {
-                        link.saw(zxid);
-                        answer.complete(result);
-                    });
-                })));
+                .propose(
+                        of,
+                        mine,
+                        new WritePipeline.Proposal(
+                                writes, kernel.now(), writeId, mySession, writer, epoch, of, result -> {
+                                    long zxid = ensemble.appliedBy(of);
+                                    link.reply(id, () -> {
+                                        link.saw(zxid);
+                                        answer.complete(result);
+                                    });
+                                })));
         return answer;
     }
 
@@ -322,6 +326,7 @@ public final class StoreClient implements RecordStore {
                             mine,
                             new WritePipeline.Proposal(
                                     List.of(),
+                                    kernel.now(),
                                     ensemble.writes().nextWriteId(),
                                     link.session,
                                     writer,

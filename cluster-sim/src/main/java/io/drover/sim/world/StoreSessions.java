@@ -63,7 +63,14 @@ public final class StoreSessions {
                     ensemble.servers.get(Math.max(0, ensemble.leader)).host.id();
             ensemble.writes()
                     .store(new Proposal(
-                            writes, ensemble.writes().nextWriteId(), 0, writer, Optional.empty(), -1, result -> {}));
+                            writes,
+                            kernel.now(),
+                            ensemble.writes().nextWriteId(),
+                            0,
+                            writer,
+                            Optional.empty(),
+                            -1,
+                            result -> {}));
         }
     }
 

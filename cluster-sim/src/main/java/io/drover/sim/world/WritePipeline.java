@@ -29,9 +29,10 @@ public final class WritePipeline {
         record Refused(int index) implements Result {}
     }
 
-    /** A transaction in flight. */
+    /** A transaction in flight. A server received it at {@code receivedAt}, in the kernel's nanoseconds. */
     record Proposal(
             List<Write> writes,
+            long receivedAt,
             long writeId,
             long session,
             NodeId writer,
@@ -48,6 +49,7 @@ public final class WritePipeline {
     private long pipeline;
     private long nextWrite = 1;
     private int places;
+    private long lastReceivedAt;
     private FaultRates faultRates = FaultRates.FAIR;
     private final Ensemble ensemble;
     private final Kernel kernel;
@@ -69,6 +71,14 @@ public final class WritePipeline {
     /** Adds an observer of all transactions. */
     public void observe(Observer observer) {
         observers.add(observer);
+    }
+
+    /**
+     * Returns when a server received the latest transaction, in the kernel's nanoseconds. One that a lost leader had logged commits
+     * only when the ensemble has a quorum again, which can be any time later.
+     */
+    public long lastReceivedAt() {
+        return lastReceivedAt;
     }
 
     void faultRates(FaultRates faultRates) {
@@ -200,6 +210,7 @@ public final class WritePipeline {
         }
         ensemble.tree.apply(writes, proposal.writeId());
         spread(changed);
+        lastReceivedAt = proposal.receivedAt();
         observers.forEach(observer -> observer.committed(proposal.writer(), proposal.epoch(), changed));
         if (ensemble.tree.zxid() % FORGET_EVERY == 0) {
             ensemble.tree.forgetBefore(ensemble.servers.stream()
