@@ -225,7 +225,7 @@ final class Operator {
             // Its memory is older than its disks, so it can only be turned off.
             return Stream.of(new Act.Stop(vm.id(), true));
         }
-        if (vm.failed() && cluster.world().outsider().hasDevice(vm.id())) {
+        if (vm.failed() && isBarredFromLastHost(vm)) {
             // The error names the device. In a large cluster, the relocations may never reach the host that has it.
             return Stream.of(new Act.PassThrough(vm.id(), false), new Act.Start(vm.id()));
         }
@@ -234,6 +234,13 @@ final class Operator {
                 || vm.has(OutsideAct.Kind.SAVED)
                 || vm.has(OutsideAct.Kind.TAKEN_AWAY);
         return isLeftToAPerson ? Stream.of(new Act.Start(vm.id())) : Stream.empty();
+    }
+
+    private boolean isBarredFromLastHost(VmRecord vm) {
+        return vm.phase()
+                .node()
+                .filter(host -> cluster.world().outsider().bars(vm.id(), host))
+                .isPresent();
     }
 
     private boolean isPausedOnOwner(VmRecord vm) {

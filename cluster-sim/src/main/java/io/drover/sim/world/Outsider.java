@@ -177,11 +177,6 @@ public final class Outsider {
         }
     }
 
-    /** Returns whether a VM uses a disk or a device of one host. */
-    public boolean hasDevice(VmId vm) {
-        return devices.containsKey(vm);
-    }
-
     private record Device(NodeId host, MobilityLimit kind) {}
 
     /** Gives a VM a disk or a device of its host, in place of any that it has. */
