@@ -159,6 +159,21 @@ test("a dead host is one problem, however many of its VMs wait", async () => {
   await row("web10").getByText("start pending").waitFor();
 });
 
+test("VMs that wait for the same thing tell it once, although their details differ", async () => {
+  const visible = await page.evaluate(async () => {
+    const { tellingOnce } = await import("./format.js");
+    const { render } = await import("./lit-html.js");
+    const tell = tellingOnce();
+    const notes = { web1: "waiting for the server; it refuses", web2: "waiting for the server; it is slow", web3: "no host; add one" };
+    return Object.entries(notes).map(([vm, note]) => {
+      const cell = document.createElement("div");
+      render(tell(vm, note), cell);
+      return (cell.querySelector("summary") ?? cell).textContent;
+    });
+  });
+  assert.deepEqual(visible, ["waiting for the server; it refuses", "similar to web1", "no host; add one"]);
+});
+
 test("after the host has returned, only the failover is told, and its VMs could fail over to it", async () => {
   await said(/VMs are running again/).waitFor({ timeout: 2 * HANDLE_SECONDS * 1000 });
   returnedAt = new Date();

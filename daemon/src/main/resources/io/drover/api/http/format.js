@@ -52,7 +52,8 @@ export function some(names, count = names.length, most = 3) {
 
 /**
  * Returns a function that draws a VM's note, and folds it away if it has been told: for another VM, or at the end of
- * one of the sentences at the top of the page.
+ * one of the sentences at the top of the page. VMs that wait for the same thing may differ in the details that follow a
+ * semicolon, and such a note is folded too.
  */
 export function tellingOnce(atTheTop = []) {
   const told = atTheTop.map((text) => ({ text, vm: undefined }));
@@ -61,12 +62,15 @@ export function tellingOnce(atTheTop = []) {
     // The same cause can block both a VM's migration and its failover, in differently punctuated messages.
     const cause = note.split(": ").at(-1);
     const hasSameCause = (each) => each.vm === vm && each.text.replaceAll(":", "").includes(cause);
-    const earlier = told.find((each) => each.text === note || each.text.endsWith(" " + note) || hasSameCause(each));
+    const same = told.find((each) => each.text === note || each.text.endsWith(" " + note) || hasSameCause(each));
+    const beginning = note.slice(0, note.indexOf("; ") + 1);
+    const earlier = same ?? told.find((each) => beginning && each.text.includes(beginning));
     if (!earlier) {
       told.push({ text: note, vm });
       return plain(note);
     }
-    const where = earlier.vm === undefined ? "see the problem above" : earlier.vm === vm ? "see above" : "same as " + earlier.vm;
+    const other = (same ? "same as " : "similar to ") + earlier.vm;
+    const where = earlier.vm === undefined ? "see the problem above" : earlier.vm === vm ? "see above" : other;
     return html`<details class="again"><summary>${where}</summary>${plain(note)}</details>`;
   };
 }
