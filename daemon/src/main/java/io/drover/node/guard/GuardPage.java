@@ -112,7 +112,7 @@ public final class GuardPage {
         set(AT_MAGIC, MAGIC);
     }
 
-    /** Publishes the self-fencing deadlines. Called by the agent. */
+    /** Publishes the self-fencing deadlines unconditionally. An agent must use {@link #writeIf}, because it may hang. */
     public void write(Deadlines deadlines) {
         writeIf(deadlines, () -> true);
     }
