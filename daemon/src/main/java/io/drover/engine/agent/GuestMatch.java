@@ -34,6 +34,9 @@ final class GuestMatch {
     private @Nullable GuestStatus guest;
     private int candidates;
 
+    /** All guests under the VM's name, as of the last poll. */
+    private List<GuestStatus> polled = List.of();
+
     /** The identifier that counts while there is no record; empty if any will do. */
     private String expected = "";
 
@@ -42,6 +45,9 @@ final class GuestMatch {
 
     /** Whether the record names this host as the VM's owner or last owner, and lists no other copy here. */
     private boolean isHome;
+
+    /** Whether the record lists a copy on this host. */
+    private boolean isCopyListed;
 
     /** Whether an operator has chosen another host's copy over the one here. */
     private boolean isRejected;
@@ -73,6 +79,7 @@ final class GuestMatch {
      * @return whether another guest with the same name has appeared
      */
     boolean see(List<GuestStatus> named) {
+        polled = named;
         List<GuestStatus> fitting = new ArrayList<>();
         List<GuestStatus> others = new ArrayList<>();
         named.forEach(each -> (fits(each) ? fitting : others).add(each));
@@ -125,6 +132,7 @@ final class GuestMatch {
                         && record.lastMigration()
                                 .filter(last -> last.target().equals(self))
                                 .isPresent());
+        isCopyListed = record.copyOn(self).isPresent();
         isConflicting = record.copyOn(self)
                 .filter(copy -> copy.state() == OtherCopy.State.CONFLICTING)
                 .isPresent();
@@ -133,16 +141,20 @@ final class GuestMatch {
 
     /** Compares the guest with a new record. Returns whether it is another VM or a copy, and has been forgotten. */
     boolean dropIfMistaken() {
-        if (guest == null) {
-            return false;
-        }
-        if (fits(guest)) {
+        if (guest != null && fits(guest)) {
             state = State.IDENTIFIED;
             noteMatch(guest);
             return false;
         }
-        forget();
-        return true;
+        boolean isMistaken = guest != null;
+        if (isMistaken) {
+            forget();
+        }
+        VmRecord record = record();
+        if (record != null && isCopyListed) {
+            lookalikes.confirmCopy(othersAmong(polled), record);
+        }
+        return isMistaken;
     }
 
     private void noteMatch(GuestStatus found) {

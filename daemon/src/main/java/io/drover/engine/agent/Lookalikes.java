@@ -58,13 +58,30 @@ final class Lookalikes {
                 .filter(copy -> record != null && isRetired(copy, record) && isMovedFrom(record, copy.definition()))
                 .map(GuestStatus::definition)
                 .findFirst();
-        report = copies.stream()
-                .filter(copy -> record != null && !isRetired(copy, record))
-                .map(copy -> new CopyReport(copy.state(), copy.definition(), copy.replicationRole()))
-                .max(Comparator.comparing(CopyReport::canTakeOver));
+        report = record == null ? Optional.empty() : reportOf(others, record);
         boolean wereReported = areReported;
         areReported = record != null && state != State.NONE && state != State.RETIRED;
         return areReported && !wereReported;
+    }
+
+    /**
+     * Applies a record that lists a copy on this host to the last poll. Until the next poll, which may fail, the host would
+     * otherwise report neither the VM nor a copy, and that says that the copy was deleted.
+     */
+    void confirmCopy(List<GuestStatus> others, VmRecord record) {
+        if (report.isEmpty()) {
+            report = reportOf(others, record);
+            if (report.isPresent() && !hasCopy()) {
+                state = report.get().state().isInMemory() ? State.LIVE_COPY : State.RESTING_COPY;
+            }
+        }
+    }
+
+    private static Optional<CopyReport> reportOf(List<GuestStatus> others, VmRecord record) {
+        return others.stream()
+                .filter(guest -> guest.isOf(record.spec()) && !isRetired(guest, record))
+                .map(copy -> new CopyReport(copy.state(), copy.definition(), copy.replicationRole()))
+                .max(Comparator.comparing(CopyReport::canTakeOver));
     }
 
     private static boolean isRetired(GuestStatus copy, VmRecord record) {

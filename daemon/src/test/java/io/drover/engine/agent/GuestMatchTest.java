@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.report.CopyReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import java.time.Instant;
@@ -15,6 +17,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
 
 class GuestMatchTest {
     private static final VmId VM = new VmId("vm1");
@@ -37,6 +40,20 @@ class GuestMatchTest {
 
         match.see(List.of(COPY));
         assertThat(match.hasCopy()).isTrue();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NONE", "PROMOTED"})
+    void aCopyThatTheRecordListsIsReportedWithoutAnotherPoll(ReplicationRole role) {
+        VmRecord record = RECORD.withOtherCopies(List.of(new OtherCopy(SELF, OtherCopy.State.OUTDATED, Instant.EPOCH)));
+        match.see(List.of(COPY.withReplicationRole(role)));
+
+        known.found(new ReadRecord(record), 1, SELF);
+        match.follow(record, SELF);
+        match.dropIfMistaken();
+
+        assertThat(match.hasCopy()).isTrue();
+        assertThat(match.copyReport()).contains(new CopyReport(GuestState.RUNNING, "b.vmcx", role));
     }
 
     @Test

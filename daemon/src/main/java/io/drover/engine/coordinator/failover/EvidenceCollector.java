@@ -65,6 +65,7 @@ public final class EvidenceCollector {
     private final TreeMap<NodeId, Instant> ordersEnd = new TreeMap<>();
 
     private final TreeMap<NodeId, Known> known = new TreeMap<>();
+    private final TreeMap<NodeId, Instant> reportingSince = new TreeMap<>();
     private final TreeMap<NodeId, Instant> sessionlessSince = new TreeMap<>();
     private final TreeMap<NodeId, Instant> leaselessSince = new TreeMap<>();
     private Map<VmId, Starting> starting = Map.of();
@@ -162,6 +163,7 @@ public final class EvidenceCollector {
                 LeaseChanges.isKnown(view) ? leaseKnownSince.or(() -> Optional.of(view.now())) : Optional.empty();
         known.keySet().retainAll(view.nodes().keySet());
         fencingEvidence.keySet().retainAll(view.nodes().keySet());
+        reportingSince.keySet().retainAll(view.nodes().keySet());
         sessionlessSince.keySet().retainAll(view.nodes().keySet());
         view.nodes().values().forEach(node -> seen(node, view.now()));
         ordersEnd.values().removeIf(end -> !end.isAfter(view.now()));
@@ -209,6 +211,10 @@ public final class EvidenceCollector {
             votersOnDisk.remove(node.id());
             revocations.remove(node.id());
             leaselessSince.remove(node.id());
+            reportingSince.remove(node.id());
+        }
+        if (node.report().isPresent()) {
+            reportingSince.putIfAbsent(node.id(), now);
         }
         if (node.live().isPresent()) {
             sessionlessSince.remove(node.id());
@@ -290,6 +296,7 @@ public final class EvidenceCollector {
                 powerAskedAt,
                 ordersEnd.keySet(),
                 knownSince,
+                reportingSince,
                 sessionlessSince,
                 leaselessSince,
                 startingSince,

@@ -32,7 +32,7 @@ public final class CopyStates {
     /** A report that arrives this long after an event is based on a later poll. */
     private static final Duration NEXT_POLL = Duration.ofSeconds(2);
 
-    /** How long an agent may take to match its guests with their records, after its start or a guest's arrival. */
+    /** How long an agent may take to match its guests with their records, after its first poll or a guest's arrival. */
     private static final Duration MATCHING = Duration.ofSeconds(20);
 
     private CopyStates() {}
@@ -241,8 +241,10 @@ public final class CopyStates {
         return vm.phase().nodes().stream().flatMap(node -> view.node(node).stream());
     }
 
+    /** An agent reports only once its hypervisor has listed the guests, which can be long after it has joined. */
     private static boolean isNew(ClusterView view, NodeView node) {
-        return isRecent(view, SignsOfLife.knownSince(node, view));
+        return isRecent(
+                view, view.findings().reportingSince().getOrDefault(node.id(), SignsOfLife.knownSince(node, view)));
     }
 
     private static boolean isRecent(ClusterView view, Instant time) {

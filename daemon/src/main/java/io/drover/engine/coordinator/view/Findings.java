@@ -24,6 +24,7 @@ import java.util.TreeSet;
  * @param powerAskedAt since when each device has owed an answer
  * @param orderedOff the nodes whose devices may still carry out an order to switch off, even if they have joined again
  * @param knownSince when this coordinator learned of each node's current incarnation
+ * @param reportingSince when the first report of each node's current incarnation was seen; absent until then
  * @param sessionlessSince for each node that has no session now, when that was first seen
  * @param leaselessSince for each node that reports having no lease while another has one, when that was first seen
  * @param startingSince for each VM that is starting or due to start, when that was first seen
@@ -47,6 +48,7 @@ public record Findings(
         SortedMap<NodeId, Instant> powerAskedAt,
         Set<NodeId> orderedOff,
         SortedMap<NodeId, Instant> knownSince,
+        SortedMap<NodeId, Instant> reportingSince,
         SortedMap<NodeId, Instant> sessionlessSince,
         SortedMap<NodeId, Instant> leaselessSince,
         SortedMap<VmId, Instant> startingSince,
@@ -71,6 +73,7 @@ public record Findings(
             new TreeMap<>(),
             new TreeMap<>(),
             new TreeMap<>(),
+            new TreeMap<>(),
             Set.of(),
             Optional.empty(),
             Optional.empty(),
@@ -87,6 +90,7 @@ public record Findings(
         powerAskedAt = sorted(powerAskedAt);
         orderedOff = Set.copyOf(orderedOff);
         knownSince = sorted(knownSince);
+        reportingSince = sorted(reportingSince);
         sessionlessSince = sorted(sessionlessSince);
         leaselessSince = sorted(leaselessSince);
         startingSince = sorted(startingSince);

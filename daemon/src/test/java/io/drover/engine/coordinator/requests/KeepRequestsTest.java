@@ -74,6 +74,22 @@ class KeepRequestsTest {
     }
 
     @Test
+    void aHostThatReportsLongAfterItHasJoinedGetsTimeToFindItsCopy() {
+        reports(HV2, GuestState.OFF, ReplicationRole.PROMOTED);
+        cluster.settings(
+                cluster.settings().withFailover(cluster.settings().failover().disarmed(Optional.empty(), "")));
+        cluster.host(HV2).offers(HostAbilities.UNKNOWN).inContact(false).restartAgent();
+        cluster.ticks(30);
+
+        cluster.host(HV2).inContact(true);
+        cluster.ticks(5);
+        assertThat(stateOn(HV2)).contains(State.CONFLICTING);
+
+        cluster.ticks(20);
+        assertThat(stateOn(HV2)).isEmpty();
+    }
+
+    @Test
     void aTestRestoreIsNoProblemAndCannotBeKept() {
         reports(HV2, GuestState.RUNNING, ReplicationRole.NONE);
         cluster.newCoordinator().ticks(5);
