@@ -7,6 +7,7 @@ import io.drover.model.report.GuestReport;
 import io.drover.model.report.GuestWait;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.OtherCopy.Activity;
 import io.drover.model.vm.OtherCopy.State;
@@ -94,7 +95,7 @@ public final class CopyStates {
         NodeView host = view.nodes().get(copy.node());
         if (host == null) {
             // Removing a host from the cluster does not stop its copy.
-            return !copy.isInConflict() && !view.isUnreadable(copy.node());
+            return !copy.isInConflict() && !mayPassForVm(vm, copy) && !view.isUnreadable(copy.node());
         }
         if (!NodeStates.isInContact(host, view)
                 || host.live().isEmpty()
@@ -107,6 +108,12 @@ public final class CopyStates {
         // Until it has read the record, a host takes any guest of that name for the VM.
         return host.report().orElseThrow().strays().containsKey(vm.id())
                 || (vm.phase().nodes().contains(host.id()) && !isNew(view, host));
+    }
+
+    /** A former primary may have the VM's path on its own disk. If its host joins again, only the record tells them apart. */
+    private static boolean mayPassForVm(VmRecord vm, OtherCopy copy) {
+        return copy.state() == State.OUTDATED
+                && vm.spec().traits().mobilityLimits().contains(MobilityLimit.LOCAL_FILES);
     }
 
     private static State next(ClusterView view, VmRecord vm, OtherCopy copy, CopyReport report) {
