@@ -286,18 +286,18 @@ public final class StoreClient implements RecordStore {
                 () -> lost.add(new Lost(writes, writeId, mySession, found -> settle(found, answer), kernel.now())));
         int of = link.server;
         int mine = link.connection;
-        link.send(() -> ensemble.writes()
-                .propose(
-                        of,
-                        mine,
-                        new WritePipeline.Proposal(
-                                writes, kernel.now(), writeId, mySession, writer, epoch, of, result -> {
-                                    long zxid = ensemble.appliedBy(of);
-                                    link.reply(id, () -> {
-                                        link.saw(zxid);
-                                        answer.complete(result);
-                                    });
-                                })));
+        Consumer<WritePipeline.Result> reply = result -> {
+            long zxid = ensemble.appliedBy(of);
+            link.reply(id, () -> {
+                link.saw(zxid);
+                answer.complete(result);
+            });
+        };
+        link.send(() -> {
+            WritePipeline.Proposal proposal =
+                    new WritePipeline.Proposal(writes, kernel.now(), writeId, mySession, writer, epoch, of, reply);
+            ensemble.writes().propose(of, mine, proposal);
+        });
         return answer;
     }
 
