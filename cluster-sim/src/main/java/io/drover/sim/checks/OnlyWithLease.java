@@ -2,11 +2,13 @@ package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
 import io.drover.engine.guard.Deadlines;
+import io.drover.engine.guard.GuardWatch;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.VoterSet;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.GuestEvent;
+import io.drover.sim.world.HypervisorCalls;
 import io.drover.sim.world.Machine;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -129,12 +131,19 @@ final class OnlyWithLease extends Invariant {
         return others > 0 && others + (voters.members().contains(node) ? 1 : 0) >= voters.majority();
     }
 
-    /** A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call has started it. */
+    /**
+     * A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call or a person has started
+     * it. If that was after the lease, no other host waits for the kill time, and the guest keeps its memory only if the
+     * host has time to pause it.
+     */
     private long allowed(NodeId host, Executions.Execution execution) {
-        return killTime
-                + (execution.isUnforeseen()
-                        ? cluster.machine(host).hypervisor().calls().slowestTurnOff()
-                        : 0);
+        if (!execution.isUnforeseen()) {
+            return killTime;
+        }
+        HypervisorCalls calls = cluster.machine(host).hypervisor().calls();
+        boolean beganWithoutLease = execution.since() - leaseOf(host).heldAt > killTime;
+        long pause = beganWithoutLease ? Math.min(calls.slowestPause(), GuardWatch.SECOND_PAUSE.toNanos()) : 0;
+        return killTime + pause + calls.slowestTurnOff();
     }
 
     /**

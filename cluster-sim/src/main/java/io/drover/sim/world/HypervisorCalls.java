@@ -26,6 +26,7 @@ public final class HypervisorCalls {
     private long nextCallHangs;
     private long pausing;
     private long turningOff;
+    private long slowestPause;
     private long slowestTurnOff;
     private long timeout = Long.MAX_VALUE;
     private long lastEnd;
@@ -62,12 +63,18 @@ public final class HypervisorCalls {
     public void stopsGuestsIn(long pausing, long turningOff) {
         this.pausing = pausing;
         this.turningOff = turningOff;
+        slowestPause = Math.max(slowestPause, pausing);
         slowestTurnOff = Math.max(slowestTurnOff, turningOff);
     }
 
     /** Lowers the times of {@link #stopsGuestsIn} to these, where they are longer. */
     public void stopsGuestsWithin(long pausing, long turningOff) {
         stopsGuestsIn(Math.min(this.pausing, pausing), Math.min(this.turningOff, turningOff));
+    }
+
+    /** Returns the longest time to pause one guest that was ever set; zero if the host was never slow. */
+    public long slowestPause() {
+        return slowestPause;
     }
 
     /** Returns the longest time to turn off one guest that was ever set; zero if the host was never slow. */
