@@ -201,6 +201,9 @@ public sealed interface Act {
     /** Somebody starts such a copy, or turns it off. */
     record RunCopy(VmId vm, NodeId node, boolean isOn) implements Outside {}
 
+    /** Somebody deletes such a copy. */
+    record RemoveCopy(VmId vm, NodeId node) implements Outside {}
+
     /** Somebody gives a VM a disk of its host, or takes that away. */
     record PassThrough(VmId vm, boolean isAttached) implements Outside {}
 

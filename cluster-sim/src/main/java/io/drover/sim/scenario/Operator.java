@@ -201,13 +201,26 @@ final class Operator {
         };
     }
 
-    private static Stream<Act> keepOriginal(VmRecord vm, ClusterView view) {
+    private Stream<Act> keepOriginal(VmRecord vm, ClusterView view) {
+        if (isOriginalListedAsCopy(vm)) {
+            return vm.phase().nodes().stream().map(node -> new Act.RemoveCopy(vm.id(), node));
+        }
         Stream<NodeId> home = Stream.concat(vm.phase().node().stream(), view.nodes().keySet().stream())
                 .filter(node -> vm.copyOn(node).isEmpty())
                 .limit(1);
         return Stream.concat(
                 vm.otherCopies().stream().map(copy -> new Act.RunCopy(vm.id(), copy.node(), false)),
                 home.map(node -> new Act.Keep(vm.id(), node)));
+    }
+
+    /** A person can tell when the cluster has taken a restored copy for a VM that was moved by hand. */
+    private boolean isOriginalListedAsCopy(VmRecord vm) {
+        return !cluster.world().replication().covers(vm.id())
+                && vm.conflictingHosts().stream()
+                        .anyMatch(node -> cluster.machine(node)
+                                .hypervisor()
+                                .state(vm.id())
+                                .isPresent());
     }
 
     private Stream<Act> start(VmRecord vm) {

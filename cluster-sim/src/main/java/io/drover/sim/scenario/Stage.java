@@ -155,6 +155,8 @@ public final class Stage {
             outsider.copy(act.vm(), copy.node(), copy.isReplica());
         } else if (act instanceof Act.RunCopy run) {
             outsider.runCopy(act.vm(), run.node(), run.isOn());
+        } else if (act instanceof Act.RemoveCopy copy) {
+            outsider.removeCopy(act.vm(), copy.node());
         } else if (act instanceof Act.PassThrough disk) {
             outsider.passThrough(act.vm(), disk.isAttached());
         } else if (act instanceof Act.AssignDevice) {

@@ -164,6 +164,7 @@ final class Steps {
         add("backup", Act.Backup.class, vm, time("for"), Field.flag("saves"));
         add("copy", Act.Copy.class, vm, node, Field.flag("replica"));
         add("runCopy", Act.RunCopy.class, vm, node, Field.required("on", ValueKind.TRUTH));
+        add("removeCopy", Act.RemoveCopy.class, vm, node);
         add(
                 "files",
                 Act.Administer.class,

@@ -210,6 +210,15 @@ public final class Outsider {
         }
     }
 
+    /** Deletes a host's copy of a VM, also one that runs. */
+    public void removeCopy(VmId vm, NodeId node) {
+        SimHypervisor host = world.machine(node).hypervisor();
+        if (host.machine.isAwake()) {
+            host.definitions().removeCopy(vm);
+            awaitPolls();
+        }
+    }
+
     /** A pending event keeps time from being skipped before the agents have reported a change. */
     void awaitPolls() {
         world.kernel().after(REPORTED_WITHIN, () -> {});

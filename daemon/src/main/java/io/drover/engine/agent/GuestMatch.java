@@ -11,6 +11,7 @@ import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmSpec;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -46,14 +47,11 @@ final class GuestMatch {
     /** Whether the record names this host as the VM's owner or last owner, and lists no other copy here. */
     private boolean isHome;
 
-    /** Whether the record lists a copy on this host. */
-    private boolean isCopyListed;
+    /** The copy that the record lists on this host. */
+    private Optional<OtherCopy> listedCopy = Optional.empty();
 
-    /** Whether an operator has chosen another host's copy over the one here. */
-    private boolean isRejected;
-
-    /** Whether the record lists a conflicting copy on this host. */
-    private boolean isConflicting;
+    /** Whether the owner has answered that it runs the VM, although this host has a guest of it too. */
+    private boolean isDoubled;
 
     /** Whether the record lets this host run the VM. */
     private boolean isNamed;
@@ -124,23 +122,23 @@ final class GuestMatch {
 
     /** Notes what a new record says about this host. */
     void follow(VmRecord record, NodeId self) {
-        isHome = record.phase().node().equals(Optional.of(self))
-                && record.copyOn(self).isEmpty();
+        listedCopy = record.copyOn(self);
+        isHome = record.phase().node().equals(Optional.of(self)) && listedCopy.isEmpty();
         isNamed = record.phase().nodes().contains(self);
         isMigrationTarget = record.phase() instanceof Phase.Migrating
                 || (record.phase() instanceof Phase.Placed
                         && record.lastMigration()
                                 .filter(last -> last.target().equals(self))
                                 .isPresent());
-        isCopyListed = record.copyOn(self).isPresent();
-        isConflicting = record.copyOn(self)
-                .filter(copy -> copy.state() == OtherCopy.State.CONFLICTING)
-                .isPresent();
-        isRejected = record.copyOn(self).filter(OtherCopy::isRejected).isPresent();
+        isDoubled = record.isDoubledOn(self);
     }
 
-    /** Compares the guest with a new record. Returns whether it is another VM or a copy, and has been forgotten. */
-    boolean dropIfMistaken() {
+    /**
+     * Compares the last poll with a new record, and reports a copy that the record expects here.
+     *
+     * @return whether the guest has turned out to be another VM or a copy, and has been forgotten
+     */
+    boolean compareWithRecord() {
         if (guest != null && fits(guest)) {
             state = State.IDENTIFIED;
             noteMatch(guest);
@@ -151,7 +149,7 @@ final class GuestMatch {
             forget();
         }
         VmRecord record = record();
-        if (record != null && isCopyListed) {
+        if (record != null && (listedCopy.isPresent() || isDoubled)) {
             lookalikes.confirmCopy(othersAmong(polled), record);
         }
         return isMistaken;
@@ -174,8 +172,9 @@ final class GuestMatch {
                     : expected.isEmpty() || expected.equalsIgnoreCase(found.hypervisorId());
         }
         // The VM may come here after the rejected copy was deleted, and before the record says so.
-        boolean isRejectedCopy = isRejected && (!isNamed || found.hasOtherFilesThan(record.spec()));
-        if (isRejectedCopy || !found.isOf(record.spec())) {
+        boolean isRejectedCopy = listedCopy.filter(OtherCopy::isRejected).isPresent()
+                && (!isNamed || found.hasOtherFilesThan(record.spec()));
+        if (isRejectedCopy || !found.isOf(record.spec()) || (isDoubled && hasOwnFiles(found, record.spec()))) {
             return false;
         }
         if (found.isReplica()) {
@@ -184,11 +183,12 @@ final class GuestMatch {
                     && found.replicationRole() == ReplicationRole.PROMOTED
                     && !found.hasOtherFilesThan(record.spec());
         }
+        boolean isConflicting = listedCopy
+                .filter(copy -> copy.state() == OtherCopy.State.CONFLICTING)
+                .isPresent();
         if (!found.hasOtherFilesThan(record.spec())) {
             // A former primary may have the same path as its replica, each on its own host's disk.
-            return !isConflicting
-                    || isNamed
-                    || !record.spec().traits().mobilityLimits().contains(MobilityLimit.LOCAL_FILES);
+            return !isConflicting || isNamed || !isLocal(record.spec());
         }
         boolean isInMemory = found.state().isInMemory();
         boolean isOwn = state == State.IDENTIFIED && presence.isOwn();
@@ -208,6 +208,16 @@ final class GuestMatch {
                         .isPresent();
         return (state == State.IDENTIFIED && (isInMemory || presence.isOwn()))
                 || (isInMemory && isExpected && lookalikes.state() != Lookalikes.State.RESTING_COPY);
+    }
+
+    /** Returns whether a guest cannot be using the files that the VM has on another host. */
+    private static boolean hasOwnFiles(GuestStatus found, VmSpec spec) {
+        return found.hasUnrelatedFilesTo(spec)
+                || (isLocal(spec) && !found.definition().isEmpty());
+    }
+
+    private static boolean isLocal(VmSpec spec) {
+        return spec.traits().mobilityLimits().contains(MobilityLimit.LOCAL_FILES);
     }
 
     /** Applies the result of a hypervisor call. The next poll may add detail. */

@@ -9,7 +9,6 @@ import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
-import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.OutsideAct.Kind;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -25,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A guest that somebody has moved or started here is a <em>stray</em>. It may be the VM's only running copy, so it
  * is reported and left alone. The coordinator asks the owner, who either gives the VM up or answers that it runs the
- * guest too. Only then is the stray turned off.
+ * guest too. Only then is the stray turned off. If it has files of its own, {@link GuestMatch} takes it for a copy instead.
  */
 final class OutsideActs {
     private static final Optional<Duty> LEAVE_ALONE = Optional.of(new Duty.LeaveAlone());
@@ -222,8 +221,9 @@ final class OutsideActs {
 
     private Optional<Duty> asFinder(TrackedVm vm, VmRecord record) {
         vm.reading.plan(core.in(READ_EVERY));
-        boolean isDoubled = record.outsideAct().equals(Optional.of(new OutsideAct(Kind.DOUBLED, core.self)));
-        return isDoubled && !vm.is(GuestState.SAVED) && !record.spec().isWatched()
+        return record.isDoubledOn(core.self)
+                        && !vm.is(GuestState.SAVED)
+                        && !record.spec().isWatched()
                 ? Optional.of(GuestCall.of(GuestCall.Kind.TURN_OFF_COPY, Grounds.OWNER_HAS_IT))
                 : LEAVE_ALONE;
     }
@@ -235,11 +235,7 @@ final class OutsideActs {
                     "has gone from " + core.self + ": somebody has moved or removed it");
         }
         if (record.has(Kind.FOUND)) {
-            NodeId finder = record.outsideAct().orElseThrow().node();
-            // A guest that stands still has older memory than the one that somebody has started in its place.
-            return vm.is(GuestState.RUNNING) && !vm.is(Vitals.STALLED)
-                    ? store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder)
-                    : store(record.stopped(core.self), "is released by " + core.self + ", because it is on " + finder);
+            return answerFinder(vm, record);
         }
         if (vm.identity.hasCopy() && vm.guest() == null && core.followsOthers()) {
             return Optional.of(new Duty.Store(
@@ -267,6 +263,19 @@ final class OutsideActs {
             return LEAVE_ALONE;
         }
         return record.spec().isWatched() ? watch(vm, record) : saved(vm, record);
+    }
+
+    private Optional<Duty> answerFinder(TrackedVm vm, VmRecord record) {
+        NodeId finder = record.outsideAct().orElseThrow().node();
+        GuestStatus guest = vm.guest();
+        // A guest that stands still has older memory than the one that somebody has started in its place.
+        if (guest == null || guest.state() != GuestState.RUNNING || vm.is(Vitals.STALLED)) {
+            return store(record.stopped(core.self), "is released by " + core.self + ", because it is on " + finder);
+        }
+        // The finder compares its guest's files with the record, so the answer waits until the record names those here.
+        return guest.hasUnrelatedFilesTo(record.spec())
+                ? Optional.empty()
+                : store(record.withOutsideAct(Kind.DOUBLED, finder), "is on " + core.self + " and on " + finder);
     }
 
     /** A backup may go on for hours after its guest has crashed. Only a start shows whether Hyper-V allows one. */

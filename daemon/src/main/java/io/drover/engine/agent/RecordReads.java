@@ -143,7 +143,7 @@ final class RecordReads {
         if (isNewOwner && vm.identity.hasCopy() && !vm.identity.hasRetired()) {
             core.touch(vm); // An operator may have made that copy the VM.
         }
-        if (vm.identity.dropIfMistaken()) {
+        if (vm.identity.compareWithRecord()) {
             core.touch(vm); // The next poll tells the two apart.
         }
         clustered.follow(vm);

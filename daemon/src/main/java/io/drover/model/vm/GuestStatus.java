@@ -94,4 +94,9 @@ public record GuestStatus(
     public boolean hasOtherFilesThan(VmSpec spec) {
         return !definition.isEmpty() && !spec.definition().isEmpty() && !definition.equalsIgnoreCase(spec.definition());
     }
+
+    /** Returns whether that other file is no earlier or later definition of the VM, so that the disks may differ too. */
+    public boolean hasUnrelatedFilesTo(VmSpec spec) {
+        return hasOtherFilesThan(spec) && !DefinitionPath.areRelated(definition, spec.definition());
+    }
 }

@@ -35,7 +35,10 @@ public record OutsideAct(Kind kind, NodeId node, Optional<Instant> at, boolean w
         TAKEN_AWAY,
         /** Written by the coordinator: another node has the guest, so the owner is asked to give the VM up. */
         FOUND,
-        /** Written by the owner in answer: it runs the guest too, so the other node turns its copy off. */
+        /**
+         * Written by the owner in answer: it runs the guest too. The other node turns its guest off, unless that has
+         * files of its own. Then it is a conflicting copy.
+         */
         DOUBLED
     }
 

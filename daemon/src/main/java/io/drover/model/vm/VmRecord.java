@@ -302,6 +302,11 @@ public record VmRecord(
         return outsideAct.isPresent() && outsideAct.get().kind() == kind;
     }
 
+    /** Returns whether the owner has answered that it runs the VM, although the given node has a guest of it too. */
+    public boolean isDoubledOn(NodeId node) {
+        return outsideAct.equals(Optional.of(new OutsideAct(OutsideAct.Kind.DOUBLED, node)));
+    }
+
     public VmRecord withSpec(VmSpec spec) {
         return next().spec(spec).build();
     }

@@ -8,7 +8,9 @@ import io.drover.model.report.CopyReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.OtherCopy;
+import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.ReplicationRole;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
@@ -35,7 +37,7 @@ class GuestMatchTest {
         assertThat(match.state()).isEqualTo(GuestMatch.State.PRESUMED);
 
         known.found(new ReadRecord(RECORD), 1, SELF);
-        assertThat(match.dropIfMistaken()).isTrue();
+        assertThat(match.compareWithRecord()).isTrue();
         assertThat(match.state()).isEqualTo(GuestMatch.State.ABSENT);
 
         match.see(List.of(COPY));
@@ -50,7 +52,7 @@ class GuestMatchTest {
 
         known.found(new ReadRecord(record), 1, SELF);
         match.follow(record, SELF);
-        match.dropIfMistaken();
+        match.compareWithRecord();
 
         assertThat(match.hasCopy()).isTrue();
         assertThat(match.copyReport()).contains(new CopyReport(GuestState.RUNNING, "b.vmcx", role));
@@ -63,6 +65,23 @@ class GuestMatchTest {
         match.see(List.of(COPY));
         assertThat(match.guest()).isEqualTo(COPY);
         assertThat(match.hasCopy()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"a.vmcx, false, false", "b.vmcx, false, true", "a.vmcx, true, true"})
+    void aSecondGuestIsACopyIfItHasFilesOfItsOwn(String ownersDefinition, boolean isLocal, boolean isCopy) {
+        known.found(new ReadRecord(RECORD), 1, SELF);
+        match.see(List.of(COPY.withDefinition("a.vmcx")));
+        VmSpec spec = RECORD.spec().knownAs("A", ownersDefinition);
+        List<MobilityLimit> limits = isLocal ? List.of(MobilityLimit.LOCAL_FILES) : List.of();
+        VmRecord doubled = RECORD.withSpec(spec.withTraits(spec.traits().withMobilityLimits(limits)))
+                .withOutsideAct(OutsideAct.Kind.DOUBLED, SELF);
+
+        known.found(new ReadRecord(doubled), 2, SELF);
+        match.follow(doubled, SELF);
+
+        assertThat(match.compareWithRecord()).isEqualTo(isCopy);
+        assertThat(match.copyReport().isPresent()).isEqualTo(isCopy);
     }
 
     @ParameterizedTest

@@ -53,7 +53,9 @@ public final class CopyStates {
             if (node.abilities().copyReports().containsKey(vm.id())
                     && vm.copyOn(node.id()).isEmpty()
                     && report(view, vm, node.id()).isPresent()) {
-                copies.add(new OtherCopy(node.id(), State.IDLE, view.now()));
+                // If both hosts have taken their guest for the VM, either may have the original.
+                State first = vm.isDoubledOn(node.id()) ? State.CONFLICTING : State.IDLE;
+                copies.add(new OtherCopy(node.id(), first, view.now()));
             }
         }
         return copies.stream()
