@@ -132,9 +132,9 @@ final class OnlyWithLease extends Invariant {
     }
 
     /**
-     * A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call or a person has started
-     * it. If that was after the lease, no other host waits for the kill time, and the guest keeps its memory only if the
-     * host has time to pause it.
+     * A slow host begins to self-fence earlier, but it cannot turn a guest off before a hung call or a person has
+     * started it. If that was after the lease, no other host waits for the kill time, and the guest keeps its memory
+     * only if the host has time to pause it.
      */
     private long allowed(NodeId host, Executions.Execution execution) {
         if (!execution.isUnforeseen()) {

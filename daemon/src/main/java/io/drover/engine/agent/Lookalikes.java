@@ -65,8 +65,8 @@ final class Lookalikes {
     }
 
     /**
-     * Applies a record that expects a copy on this host to the last poll. Until the next poll, which may fail, the host would
-     * otherwise report neither the VM nor a copy, and that says that the copy was deleted.
+     * Applies a record that expects a copy on this host to the last poll. Until the next poll, which may fail, the
+     * host would otherwise report neither the VM nor a copy, and that says that the copy was deleted.
      */
     void confirmCopy(List<GuestStatus> others, VmRecord record) {
         if (report.isEmpty()) {

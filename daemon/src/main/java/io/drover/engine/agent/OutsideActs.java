@@ -24,7 +24,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A guest that somebody has moved or started here is a <em>stray</em>. It may be the VM's only running copy, so it
  * is reported and left alone. The coordinator asks the owner, who either gives the VM up or answers that it runs the
- * guest too. Only then is the stray turned off. If it has files of its own, {@link GuestMatch} takes it for a copy instead.
+ * guest too. Only then is the stray turned off. If it has files of its own, {@link GuestMatch} takes it for a
+ * copy instead.
  */
 final class OutsideActs {
     private static final Optional<Duty> LEAVE_ALONE = Optional.of(new Duty.LeaveAlone());

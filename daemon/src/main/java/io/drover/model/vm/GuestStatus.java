@@ -95,7 +95,7 @@ public record GuestStatus(
         return !definition.isEmpty() && !spec.definition().isEmpty() && !definition.equalsIgnoreCase(spec.definition());
     }
 
-    /** Returns whether that other file is no earlier or later definition of the VM, so that the disks may differ too. */
+    /** Returns whether it is defined by another file that is not an earlier or later definition of the VM. */
     public boolean hasUnrelatedFilesTo(VmSpec spec) {
         return hasOtherFilesThan(spec) && !DefinitionPath.areRelated(definition, spec.definition());
     }
