@@ -6,12 +6,13 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.PowerReadings;
 import io.drover.engine.coordinator.view.SignsOfLife;
+import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.model.TimeOrder;
-import io.drover.model.VmId;
 import io.drover.model.node.PowerState;
 import io.drover.model.report.DiskUse;
 import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
+import io.drover.model.vm.VmSpec;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +20,9 @@ import java.util.stream.Stream;
 
 /** Combines what the other nodes and the fencing device say about one silent host, in one view. Immutable. */
 public final class HostEvidence {
+    /** How many hosts check each VM's disks, in case one of them cannot. */
+    private static final int DISK_CHECKERS = 3;
+
     private final ClusterView view;
     private final NodeView node;
     private final List<HostObservation> observations;
@@ -68,12 +72,34 @@ public final class HostEvidence {
         return observations.stream().anyMatch(found -> found.answer() == answer);
     }
 
-    /** Returns whether a VM's disks are open. If hosts disagree, they are. */
-    DiskUse disks(VmId vm) {
-        return Stream.of(DiskUse.OPEN, DiskUse.FREE, DiskUse.PENDING, DiskUse.UNKNOWN)
+    /** Returns the hosts that are to check a VM's disks. */
+    Stream<NodeView> diskCheckers(VmSpec vm) {
+        return StorageStay.hostsThatReach(view, node.record(), vm)
+                .filter(checker -> checker.observationOf(node.record()).isPresent())
+                .limit(DISK_CHECKERS);
+    }
+
+    /** Returns whether a VM's disks are open. If hosts disagree, they are. It is unknown only once all have tried. */
+    DiskUse disks(VmSpec vm) {
+        DiskUse found = Stream.of(DiskUse.OPEN, DiskUse.FREE, DiskUse.PENDING, DiskUse.UNKNOWN)
                 .filter(use ->
-                        observations.stream().anyMatch(found -> found.disks().get(vm) == use))
+                        observations.stream().anyMatch(each -> each.disks().get(vm.id()) == use))
                 .findFirst()
                 .orElse(DiskUse.PENDING);
+        return found == DiskUse.UNKNOWN && isCheckYetToBegin(vm) ? DiskUse.PENDING : found;
+    }
+
+    /** A host that has lost the share fails its check at once, perhaps before the others have their orders. */
+    private boolean isCheckYetToBegin(VmSpec vm) {
+        boolean areOrdersUnderWay = NodeStates.isNew(view)
+                && view.nodes().values().stream()
+                        .filter(other -> !other.record().witness()
+                                && !other.id().equals(node.id())
+                                && NodeStates.isInContact(other, view))
+                        .anyMatch(other -> other.observationOf(node.record()).isEmpty());
+        return areOrdersUnderWay
+                || diskCheckers(vm)
+                        .flatMap(checker -> checker.observationOf(node.record()).stream())
+                        .anyMatch(each -> !each.disks().containsKey(vm.id()));
     }
 }

@@ -4,7 +4,6 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.SignsOfLife;
-import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
@@ -27,9 +26,6 @@ import java.util.stream.Collectors;
 /** Decides which node observes what about the silent hosts. Immutable. */
 public final class ObservationPlan {
     public static final ObservationPlan NONE = new ObservationPlan(List.of(), Set.of());
-
-    /** How many hosts check each VM's disks, in case one of them cannot. */
-    private static final int DISK_CHECKERS = 3;
 
     private record Target(NodeView node, Map<NodeId, List<VmSpec>> vmsByChecker, Set<VmId> wanted) {}
 
@@ -97,10 +93,9 @@ public final class ObservationPlan {
         Set<VmId> wanted = new HashSet<>();
         if (node.record().fencing() != FencingState.CLEAR) {
             SilentHost host = new SilentHost(view, node);
+            HostEvidence evidence = new HostEvidence(view, node);
             for (VmRecord vm : host.keptVms()) {
-                StorageStay.hostsThatReach(view, node.record(), vm.spec())
-                        .filter(checker -> checker.observationOf(node.record()).isPresent())
-                        .limit(DISK_CHECKERS)
+                evidence.diskCheckers(vm.spec())
                         .forEach(checker -> vmsByChecker
                                 .computeIfAbsent(checker.id(), unused -> new ArrayList<>())
                                 .add(vm.spec()));

@@ -73,7 +73,7 @@ public final class SilentHost {
         }
         return !mayHaveGuest(vm)
                 || (!isWaitedFor(vm)
-                        && ruling(evidence.disks(vm.id()), Benefit.NONE).mayRelease());
+                        && ruling(evidence.disks(vm.spec()), Benefit.NONE).mayRelease());
     }
 
     /**
@@ -127,7 +127,7 @@ public final class SilentHost {
 
     /** Returns whether only this host's open disks keep a VM from starting elsewhere. */
     boolean isWanted(VmRecord vm) {
-        return ruling(evidence.disks(vm.id()), benefit(vm)).mayPowerOff();
+        return ruling(evidence.disks(vm.spec()), benefit(vm)).mayPowerOff();
     }
 
     /** Returns the VMs that stay with the host until their disks are free or the host is off. */
@@ -144,7 +144,7 @@ public final class SilentHost {
 
     /** Returns whether a highly available VM may still be running on the host, although the lease has expired. */
     public boolean mayStillRun(VmRecord vm) {
-        DiskUse disks = evidence.disks(vm.id());
+        DiskUse disks = evidence.disks(vm.spec());
         return node.record().fencing() == FencingState.FENCED
                 && !vm.spec().isUnleased()
                 && mayHaveGuest(vm)

@@ -159,7 +159,8 @@ public final class NodeStates {
                 && closed(node, view).isPresent();
     }
 
-    private static boolean isNew(ClusterView view) {
+    /** Whether this coordinator has been in office for less than one lease. */
+    public static boolean isNew(ClusterView view) {
         return Duration.between(view.since(), view.now())
                         .compareTo(view.settings().lease().duration())
                 < 0;
