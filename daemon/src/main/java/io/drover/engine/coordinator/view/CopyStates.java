@@ -273,6 +273,15 @@ public final class CopyStates {
                 && of(view, vm).stream().noneMatch(OtherCopy::blocksResume);
     }
 
+    /** Returns whether the VM works while a conflicting copy's host is silent, so that the copy may run unseen. */
+    public static boolean worksBesideUnseenConflict(ClusterView view, VmRecord vm) {
+        return vm.conflictingHosts().stream()
+                        .flatMap(host -> view.node(host).stream())
+                        .anyMatch(host -> !NodeStates.isInContact(host, view)
+                                && !host.record().isConfirmedOff())
+                && worksAfter(view, vm, Instant.MIN);
+    }
+
     /** Returns another host that is about to report whether it runs a copy of the VM. */
     public static Optional<NodeId> awaitedHost(ClusterView view, VmRecord vm) {
         if (view.settings().featureLevel() < FeatureLevel.OTHER_COPIES

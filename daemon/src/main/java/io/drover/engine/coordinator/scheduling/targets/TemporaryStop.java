@@ -6,7 +6,9 @@ import static io.drover.engine.coordinator.scheduling.targets.StartBlocker.NO_AU
 import static io.drover.engine.coordinator.scheduling.targets.StartBlocker.RESTART_LIMIT;
 
 import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.CopyStates;
 import io.drover.model.problem.Obstacle;
+import io.drover.model.problem.Obstacles;
 import io.drover.model.vm.VmRecord;
 import java.util.Optional;
 import java.util.Set;
@@ -30,7 +32,10 @@ public enum TemporaryStop {
 
     /** Returns why the VM would not start again after this stop. Whether a host can take it is up to {@link Destinations}. */
     public Optional<Obstacle> obstacle(Round round, VmRecord vm) {
-        return StartBlockers.first(round, vm, overrides());
+        // The copy would block the start if its host came back in between.
+        return CopyStates.worksBesideUnseenConflict(round.view(), vm)
+                ? Optional.of(Obstacles.conflictingCopy(vm))
+                : StartBlockers.first(round, vm, overrides());
     }
 
     private Set<StartBlocker> overrides() {
