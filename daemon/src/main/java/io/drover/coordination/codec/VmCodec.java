@@ -28,6 +28,7 @@ import io.drover.proto.v1.PlacedPhase;
 import io.drover.proto.v1.Provenance;
 import io.drover.proto.v1.StoppedPhase;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * Converts VMs to and from protobuf. Every {@code fromProto} throws {@link IllegalArgumentException} if the model
@@ -67,6 +68,7 @@ public final class VmCodec {
         if (!vm.replica().equals(ReplicaRecord.NONE)) {
             message.setReplica(ReplicationCodec.toProto(vm.replica()));
         }
+        vm.reopenedBy().stream().sorted().forEach(message::addReopenedBy);
         vm.otherCopies().forEach(copy -> message.addOtherCopies(toProto(copy)));
         if (!vm.savedState().equals(SavedState.UNKNOWN)) {
             message.setSavedState(toProto(vm.savedState()));
@@ -96,7 +98,8 @@ public final class VmCodec {
                 message.getOtherCopiesList().stream().map(VmCodec::fromProto).toList(),
                 message.hasForcedStop() ? Optional.of(new OperationId(message.getForcedStop())) : Optional.empty(),
                 message.getShutdownPending(),
-                ReplicationCodec.fromProto(message.getReplica()));
+                ReplicationCodec.fromProto(message.getReplica()),
+                Set.copyOf(message.getReopenedByList()));
     }
 
     private static io.drover.proto.v1.OtherCopy toProto(OtherCopy copy) {

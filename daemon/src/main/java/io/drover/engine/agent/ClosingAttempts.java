@@ -30,6 +30,9 @@ final class ClosingAttempts {
 
     boolean hasClosedAny;
 
+    /** Whether a start has found the files locked after handles were closed, and the VM has not run since. */
+    boolean isLockedAgain;
+
     /** Whether the latest call found no handle to close, and no earlier one has closed any. */
     boolean isUnlisted;
 

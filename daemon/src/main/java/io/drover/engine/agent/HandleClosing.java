@@ -5,12 +5,16 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Severity;
 import io.drover.model.report.ClosedHandles;
 import io.drover.model.report.ClosingOrder;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.VmRecord;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 
 /**
  * Has a fenced host's handles on a VM's files closed: before the VM's first start here, and again while that start waits.
@@ -99,6 +103,10 @@ final class HandleClosing {
 
     private void closeIfDue(TrackedVm vm) {
         ClosingAttempts attempts = vm.ownership().closing;
+        SeenVm seen = vm.record();
+        if (seen != null) {
+            attempts.closed.addAll(seen.record().reopenedBy());
+        }
         ClosingOrder order = attempts.closable().orElse(null);
         if (mayClose(vm) && order != null && !calls.containsKey(vm.id) && !core.now.isBefore(attempts.nextAt)) {
             actions.call(
@@ -175,10 +183,36 @@ final class HandleClosing {
     /** Notes that a start has found the VM's files locked. If the file server had listed no handle, the closing has failed. */
     void foundLocked(TrackedVm vm) {
         ClosingAttempts attempts = vm.ownership().closing;
+        attempts.isLockedAgain = attempts.hasClosedAny;
         if (attempts.isUnlisted && isConfirmed(vm)) {
             attempts.last = UNLISTED;
             report(vm, UNLISTED.obstacle());
         }
+    }
+
+    /** Returns the write that keeps a later owner, or the next agent here, from closing the same hosts' handles again. */
+    Optional<Duty> recordReopening(TrackedVm vm, SeenVm seen) {
+        ClosingAttempts attempts = vm.ownership().closing;
+        attempts.isLockedAgain &= !vm.is(GuestState.RUNNING);
+        if (!attempts.isLockedAgain
+                || !core.isPlacedHere(seen)
+                || core.settings.featureLevel() < FeatureLevel.REOPENED_FILES
+                || seen.record().reopenedBy().containsAll(attempts.closed)) {
+            return Optional.empty();
+        }
+        String hosts = String.join(" or ", new TreeSet<>(attempts.closed));
+        return Optional.of(new Duty.Store(
+                seen.record().withReopenedBy(attempts.closed),
+                "has open files although handles were closed, so it may be running on " + hosts));
+    }
+
+    /** Returns the write that takes those hosts off the record, once the VM runs here. */
+    Optional<Duty> clearReopening(TrackedVm vm, SeenVm seen) {
+        return vm.is(GuestState.RUNNING)
+                        && core.isPlacedHere(seen)
+                        && !seen.record().reopenedBy().isEmpty()
+                ? Optional.of(new Duty.Store(seen.record().withReopenedBy(Set.of()), ""))
+                : Optional.empty();
     }
 
     private void report(TrackedVm vm, String obstacle) {

@@ -123,6 +123,12 @@ final class VmReconciler {
         } else if (vm.cancelledShutdown.isPossible(core.now)) {
             vm.memory = vm.memory.withStartable(true);
         }
+        // That must not wait for the next attempt to start, because the VM may have another owner by then.
+        Optional<Duty> reopening = closing.recordReopening(vm, seen);
+        if (reopening.isPresent()) {
+            dispatch.perform(vm, seen, reopening.get());
+            return;
+        }
         Instant notBefore = vm.memory.notBefore().orElse(Instant.MIN);
         // A VM is given back at once for a copy, which the next agent could not tell from the VM with moved files.
         boolean hasOnlyACopy = vm.guest() == null && vm.identity.copyReport().isPresent() && core.followsOthers();
@@ -212,6 +218,7 @@ final class VmReconciler {
                 .or(() -> byRecord(vm, seen.record()));
         return next.filter(duty -> !(duty instanceof Duty.LeaveAlone))
                 .or(() -> pendingShutdown(vm, seen))
+                .or(() -> closing.clearReopening(vm, seen))
                 .or(() -> description(vm, seen));
     }
 

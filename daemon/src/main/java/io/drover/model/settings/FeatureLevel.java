@@ -75,6 +75,9 @@ public final class FeatureLevel {
     /** VMs may fail over to their replicas. Earlier versions could not read those operations, and would not finish them. */
     public static final int REPLICA_FAILOVER = 8;
 
+    /** Records name the hosts that have opened closed files again. Earlier versions would keep the names for ever. */
+    public static final int REOPENED_FILES = 8;
+
     /** The highest level that this version knows. */
     public static final int NEWEST = REPLICA_FAILOVER;
 

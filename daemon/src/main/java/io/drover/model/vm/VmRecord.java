@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The authoritative record of a VM: its specification, its desired state and which node may run it.
@@ -27,6 +28,8 @@ import java.util.Optional;
  * @param otherCopies its replicas and restored copies, at most one for each node
  * @param forcedStop the last operation for which it was turned off because it did not shut down in time
  * @param isShutdownPending whether the guest may still act on a request to shut down, even if that was cancelled
+ * @param reopenedBy the computers that were presumed dead, and have opened its files again after their handles were
+ *     closed; empty once it runs on its owner
  */
 @RecordBuilder
 public record VmRecord(
@@ -47,7 +50,8 @@ public record VmRecord(
         List<OtherCopy> otherCopies,
         Optional<OperationId> forcedStop,
         boolean isShutdownPending,
-        ReplicaRecord replica) {
+        ReplicaRecord replica,
+        Set<String> reopenedBy) {
 
     /** Failures that a record keeps. */
     public static final int FAILURES_KEPT = 20;
@@ -55,6 +59,7 @@ public record VmRecord(
     /** Keeps only the newest failures. A person's save replaces what was known about an earlier one. */
     public VmRecord {
         otherCopies = List.copyOf(otherCopies);
+        reopenedBy = Set.copyOf(reopenedBy);
         int surplus = Math.max(0, failures.size() - FAILURES_KEPT);
         failures = List.copyOf(failures.subList(surplus, failures.size()));
         if (outsideAct.isPresent() && outsideAct.get().kind() == OutsideAct.Kind.SAVED) {
@@ -92,7 +97,8 @@ public record VmRecord(
                 List.of(),
                 Optional.empty(),
                 false,
-                ReplicaRecord.NONE);
+                ReplicaRecord.NONE,
+                Set.of());
     }
 
     /** A VM that has just been added and runs nowhere. */
@@ -105,6 +111,7 @@ public record VmRecord(
                 .savedState(SavedState.UNKNOWN)
                 .otherCopies(List.of())
                 .replica(ReplicaRecord.NONE)
+                .reopenedBy(Set.of())
                 .build();
     }
 
@@ -327,6 +334,10 @@ public record VmRecord(
 
     public VmRecord withOtherCopies(List<OtherCopy> copies) {
         return next().otherCopies(copies).build();
+    }
+
+    public VmRecord withReopenedBy(Set<String> computers) {
+        return next().reopenedBy(computers).build();
     }
 
     public VmRecord withReplica(ReplicaRecord replica) {

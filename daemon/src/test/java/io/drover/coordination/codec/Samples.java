@@ -167,7 +167,8 @@ final class Samples {
                 Optional.empty(),
                 false,
                 new ReplicaRecord(
-                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true)), true));
+                        StartAction.START, true, Optional.of(new ReplicaRecord.TestResult(OPERATION, AT, true)), true),
+                Set.of("HV2", "HV3"));
     }
 
     static VmRecord givenUpVm() {
