@@ -8,6 +8,7 @@ releases() {
     echo 0.3.0 86e78162 5
     echo 0.4.0 a48cbcf5 6
     echo 0.5.0 030f1dca 7
+    echo 0.6.0 b84f9e66 8
 }
 
 # Prints the whole name of a commit. Fails in a clone that lacks it.
