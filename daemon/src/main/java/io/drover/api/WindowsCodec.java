@@ -2,11 +2,14 @@ package io.drover.api;
 
 import io.drover.coordination.codec.Enums;
 import io.drover.model.OperationId;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.model.windows.WindowsState;
 import io.drover.proto.v1.WindowsClusterPart;
-import java.util.List;
 import java.util.Optional;
 
 /** Converts what concerns Windows failover clusters to and from messages. */
@@ -18,6 +21,7 @@ final class WindowsCodec {
                 .setNode(membership.cluster().self())
                 .setCluster(toProto(membership.cluster()))
                 .setRefusal(membership.refusal());
+        membership.cluster().otherRoles().forEach(role -> message.addOtherRoles(toProto(role)));
         membership.obeyed().map(WindowsCodec::toProto).ifPresent(message::setObeyed);
         return message.build();
     }
@@ -28,38 +32,59 @@ final class WindowsCodec {
                 new WindowsCluster(
                         message.getNode(),
                         cluster.getName(),
-                        fromProto(cluster.getNodesList()),
-                        fromProto(cluster.getRolesList()),
-                        fromProto(cluster.getVolumesList()),
+                        cluster.getNodesList().stream().map(WindowsCodec::node).toList(),
+                        cluster.getRolesList().stream().map(WindowsCodec::role).toList(),
+                        message.getOtherRolesList().stream()
+                                .map(WindowsCodec::role)
+                                .toList(),
+                        cluster.getVolumesList().stream()
+                                .map(WindowsCodec::volume)
+                                .toList(),
                         cluster.getTrouble()),
                 fromProto(message.getObeyed()),
                 message.getRefusal());
     }
 
     static io.drover.proto.v1.WindowsCluster toProto(WindowsCluster cluster) {
-        return io.drover.proto.v1.WindowsCluster.newBuilder()
+        io.drover.proto.v1.WindowsCluster.Builder message = io.drover.proto.v1.WindowsCluster.newBuilder()
                 .setName(cluster.name())
-                .addAllNodes(toProto(cluster.nodes(), ""))
-                .addAllRoles(toProto(cluster.roles(), cluster.self()))
-                .addAllVolumes(toProto(cluster.volumes(), ""))
-                .setTrouble(cluster.trouble())
+                .setTrouble(cluster.trouble());
+        cluster.nodes().forEach(node -> message.addNodes(toProto(node)));
+        cluster.roles().forEach(role -> message.addRoles(toProto(role)));
+        cluster.volumes().forEach(volume -> message.addVolumes(part(volume.name(), volume.state())));
+        return message.build();
+    }
+
+    static WindowsClusterPart toProto(WindowsCluster.Node node) {
+        return part(node.name(), node.state()).build();
+    }
+
+    static WindowsClusterPart toProto(WindowsCluster.Role role) {
+        return part(role.name(), role.state())
+                .setOwner(role.owner())
+                .setGroup(role.group())
                 .build();
     }
 
-    private static List<WindowsClusterPart> toProto(List<WindowsCluster.Part> parts, String owner) {
-        return parts.stream()
-                .map(part -> WindowsClusterPart.newBuilder()
-                        .setName(part.name())
-                        .setState(part.state())
-                        .setOwner(owner)
-                        .build())
-                .toList();
+    private static WindowsClusterPart.Builder part(String name, WindowsState state) {
+        return WindowsClusterPart.newBuilder().setName(name).setState(state.text());
     }
 
-    private static List<WindowsCluster.Part> fromProto(List<WindowsClusterPart> parts) {
-        return parts.stream()
-                .map(part -> new WindowsCluster.Part(part.getName(), part.getState()))
-                .toList();
+    private static WindowsCluster.Node node(WindowsClusterPart part) {
+        return new WindowsCluster.Node(part.getName(), WindowsState.parse(part.getState(), WindowsNodeState.UNKNOWN));
+    }
+
+    /** Agents up to release 0.6.0 do not name the group, which usually has the name of its VM. */
+    private static WindowsCluster.Role role(WindowsClusterPart part) {
+        return new WindowsCluster.Role(
+                part.getName(),
+                part.getGroup().isEmpty() ? part.getName() : part.getGroup(),
+                part.getOwner(),
+                WindowsState.parse(part.getState(), RoleState.UNKNOWN));
+    }
+
+    private static WindowsCluster.Volume volume(WindowsClusterPart part) {
+        return new WindowsCluster.Volume(part.getName(), WindowsState.parse(part.getState(), VolumeState.UNKNOWN));
     }
 
     static io.drover.proto.v1.WindowsOrder toProto(WindowsOrder order) {

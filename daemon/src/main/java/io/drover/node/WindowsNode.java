@@ -34,7 +34,7 @@ final class WindowsNode {
     private Optional<WindowsOrder> wanted = Optional.empty();
     private Optional<WindowsOrder> obeyed = Optional.empty();
     private String refusal = "";
-    private List<WindowsCluster.Part> lastRoles = List.of();
+    private List<WindowsCluster.Role> lastRoles = List.of();
 
     WindowsNode(NodeId self, Loop loop, Management host, Log log) {
         this.self = self;
@@ -95,7 +95,7 @@ final class WindowsNode {
 
     /** Lists a role that has left once more, so that the next poll does not take its guest for nobody's. */
     private WindowsCluster withLeaving(WindowsCluster now) {
-        Map<String, WindowsCluster.Part> roles = new TreeMap<>();
+        Map<String, WindowsCluster.Role> roles = new TreeMap<>();
         Stream.concat(lastRoles.stream(), now.roles().stream()).forEach(role -> roles.put(role.name(), role));
         return now.withRoles(List.copyOf(roles.values()));
     }

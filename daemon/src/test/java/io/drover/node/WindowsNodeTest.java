@@ -13,8 +13,10 @@ import io.drover.model.report.Survey;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.DefinitionImport;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.node.port.Management;
 import io.drover.node.port.Permit;
@@ -43,12 +45,12 @@ class WindowsNodeTest {
         CompletableFuture<Optional<WindowsCluster>> seen = CompletableFuture.completedFuture(Optional.empty());
         final CompletableFuture<Void> answer = new CompletableFuture<>();
 
-        void has(String state, String... roles) {
-            List<WindowsCluster.Part> own = Stream.of(roles)
-                    .map(role -> new WindowsCluster.Part(role, "online"))
+        void has(WindowsNodeState state, String... roles) {
+            List<WindowsCluster.Role> own = Stream.of(roles)
+                    .map(role -> new WindowsCluster.Role(role, role, "HV1", RoleState.ONLINE))
                     .toList();
             seen = CompletableFuture.completedFuture(Optional.of(new WindowsCluster(
-                    "HV1", "WIN", List.of(new WindowsCluster.Part("hv1", state)), own, List.of(), "")));
+                    "HV1", "WIN", List.of(new WindowsCluster.Node("hv1", state)), own, List.of(), List.of(), "")));
         }
 
         @Override
@@ -121,7 +123,7 @@ class WindowsNodeTest {
         assertThat(node.membership()).isEmpty();
         assertThat(host.orders).isEmpty();
 
-        host.has(WindowsCluster.UP);
+        host.has(WindowsNodeState.UP);
         loop.pass(Duration.ofSeconds(20));
 
         assertThat(host.orders).containsExactly(DRAIN);
@@ -129,7 +131,7 @@ class WindowsNodeTest {
 
     @Test
     void anOrderIsGivenOnceAndReportedOnlyWithWhatWasReadAfterIt() {
-        host.has(WindowsCluster.DRAIN_FAILED, "role");
+        host.has(WindowsNodeState.DRAIN_FAILED, "role");
         node.start();
         node.orderIs(Optional.of(DRAIN));
         loop.pass(LOOK);
@@ -141,16 +143,16 @@ class WindowsNodeTest {
         assertThat(reported().obeyed())
                 .as("the earlier failure is not this order's")
                 .isEmpty();
-        host.has(WindowsCluster.DRAINING, "role");
+        host.has(WindowsNodeState.DRAINING, "role");
         loop.pass(LOOK);
         assertThat(reported().obeyed()).contains(DRAIN);
-        assertThat(reported().cluster().ownState()).isEqualTo(WindowsCluster.DRAINING);
+        assertThat(reported().cluster().ownState()).isEqualTo(WindowsNodeState.DRAINING);
         assertThat(host.orders).containsExactly(DRAIN);
     }
 
     @Test
     void aRefusalIsReportedAndToldWithTheCmdlet() {
-        host.has(WindowsCluster.DRAINED);
+        host.has(WindowsNodeState.DRAINED);
         host.answer.completeExceptionally(new IllegalStateException("access denied"));
         node.start();
 
@@ -166,9 +168,9 @@ class WindowsNodeTest {
 
     @Test
     void aRoleThatHasLeftIsListedOnceMore() {
-        host.has(WindowsCluster.DRAINING, "role");
+        host.has(WindowsNodeState.DRAINING, "role");
         node.start();
-        host.has(WindowsCluster.DRAINED);
+        host.has(WindowsNodeState.DRAINED);
 
         loop.pass(LOOK);
         assertThat(reported().cluster().isEmptied()).isFalse();

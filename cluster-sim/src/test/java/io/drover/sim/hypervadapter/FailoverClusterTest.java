@@ -11,7 +11,10 @@ import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Priority;
 import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
 import io.drover.sim.hyperv.host.EmulatedCluster;
@@ -45,7 +48,9 @@ class FailoverClusterTest extends EstateFixture {
         cluster().join(hv1);
         cluster().join(hv2);
         cluster().addRole(ROLE, hv1, running("C:\\ClusterStorage\\Volume1\\web", "9.0"), policy);
-        await().atMost(LIMIT).until(() -> poll().roles().equals(List.of(new WindowsCluster.Part("web", "online"))));
+        await().atMost(LIMIT)
+                .until(() ->
+                        poll().roles().equals(List.of(new WindowsCluster.Role("web", ROLE, "hv1", RoleState.ONLINE))));
     }
 
     private WindowsCluster poll() {
@@ -53,7 +58,7 @@ class FailoverClusterTest extends EstateFixture {
         return management(site.one).windowsCluster().orElseThrow();
     }
 
-    private void awaitState(String state) {
+    private void awaitState(WindowsNodeState state) {
         await().atMost(LIMIT).untilAsserted(() -> assertThat(poll().ownState()).isEqualTo(state));
     }
 
@@ -71,7 +76,8 @@ class FailoverClusterTest extends EstateFixture {
         assertThat(owners.preferred()).containsExactly("hv2", "hv1");
         assertThat(owners.possible()).containsExactly("hv1");
         assertThat(RoleRemoval.of(ROLE, owners.resources())).isEqualTo(new RoleRemoval.Allowed(ROLE, GUID));
-        assertThat(poll().volumes()).containsExactly(new WindowsCluster.Part("C:\\ClusterStorage\\Volume1", "online"));
+        assertThat(poll().volumes())
+                .containsExactly(new WindowsCluster.Volume("C:\\ClusterStorage\\Volume1", VolumeState.ONLINE));
         assertThat(smokeTest())
                 .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
                 .containsEntry("the marks of clustered VMs", "1 VMs");
@@ -81,7 +87,7 @@ class FailoverClusterTest extends EstateFixture {
     void theClusterIsReadWithoutTheClassOfSharedVolumes() {
         role(RolePolicy.USUAL);
         hv1.misbehaviours().setMissing(Set.of("MSCluster_ClusterSharedVolume"));
-        assertThat(poll().ownState()).isEqualTo(WindowsCluster.UP);
+        assertThat(poll().ownState()).isEqualTo(WindowsNodeState.UP);
         assertThat(poll().volumes()).isEmpty();
     }
 
@@ -113,13 +119,13 @@ class FailoverClusterTest extends EstateFixture {
         role(new RolePolicy(2000, List.of(), List.of(), List.of(), failsBack));
 
         management(site.one).obey(DRAIN);
-        awaitState(WindowsCluster.DRAINED);
+        awaitState(WindowsNodeState.DRAINED);
         assertThat(poll().isEmptied()).isTrue();
         WindowsOrder resume = new WindowsOrder(OPERATION, Optional.of(mode));
         management(site.one).obey(resume);
         management(site.one).obey(resume);
 
-        awaitState(WindowsCluster.UP);
+        awaitState(WindowsNodeState.UP);
         Instant settled = site.hosts.now().plusSeconds(5);
         await().atMost(LIMIT)
                 .until(() ->
@@ -134,7 +140,7 @@ class FailoverClusterTest extends EstateFixture {
 
         management(site.one).obey(DRAIN);
 
-        awaitState(WindowsCluster.DRAIN_FAILED);
+        awaitState(WindowsNodeState.DRAIN_FAILED);
         assertThat(poll().isEmptied()).isFalse();
     }
 
@@ -146,7 +152,7 @@ class FailoverClusterTest extends EstateFixture {
         assertThatThrownBy(() -> management(site.one).obey(DRAIN)).hasMessageContaining("Pause");
         assertThatThrownBy(() -> management(site.one).removeRole(ROLE)).hasMessageContaining("DestroyGroup");
 
-        assertThat(poll().ownState()).isEqualTo(WindowsCluster.UP);
+        assertThat(poll().ownState()).isEqualTo(WindowsNodeState.UP);
         assertThat(poll().roles()).hasSize(1);
     }
 

@@ -15,7 +15,10 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.Priority;
 import io.drover.model.windows.RoleRemoval;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import io.drover.model.windows.WindowsRole;
 import java.util.ArrayList;
@@ -37,13 +40,22 @@ public final class FailoverCluster {
     private static final CimQuery SERVICE =
             CimQuery.of(CimNamespace.CIMV2, "SELECT StartMode FROM Win32_Service WHERE Name = 'ClusSvc'");
 
-    private static final List<String> NODE_STATES =
-            List.of(WindowsCluster.UP, WindowsCluster.DOWN, WindowsCluster.PAUSED, "joining");
-    private static final List<String> DRAIN_STATES = List.of(
-            WindowsCluster.PAUSED, WindowsCluster.DRAINING, WindowsCluster.DRAINED, WindowsCluster.DRAIN_FAILED);
-    private static final List<String> ROLE_STATES = List.of("online", "offline", "failed", "partly online", "pending");
-    private static final List<String> VOLUME_STATES =
-            List.of("online", "redirected", "no access", "unknown", "in maintenance");
+    // Each list is in the order of the values in WMI.
+    private static final List<WindowsNodeState> NODE_STATES =
+            List.of(WindowsNodeState.UP, WindowsNodeState.DOWN, WindowsNodeState.PAUSED, WindowsNodeState.JOINING);
+    private static final List<WindowsNodeState> DRAIN_STATES = List.of(
+            WindowsNodeState.PAUSED,
+            WindowsNodeState.DRAINING,
+            WindowsNodeState.DRAINED,
+            WindowsNodeState.DRAIN_FAILED);
+    private static final List<RoleState> ROLE_STATES =
+            List.of(RoleState.ONLINE, RoleState.OFFLINE, RoleState.FAILED, RoleState.PARTLY_ONLINE, RoleState.PENDING);
+    private static final List<VolumeState> VOLUME_STATES = List.of(
+            VolumeState.ONLINE,
+            VolumeState.REDIRECTED,
+            VolumeState.NO_ACCESS,
+            VolumeState.UNKNOWN,
+            VolumeState.IN_MAINTENANCE);
     private static final List<Priority> PRIORITIES =
             List.of(Priority.NO_AUTO_START, Priority.LOW, Priority.MEDIUM, Priority.HIGH);
 
@@ -103,35 +115,38 @@ public final class FailoverCluster {
         for (CimInstance resource : list(VM_RESOURCES + own)) {
             guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
         }
-        return new WindowsCluster(
-                self(),
-                name,
-                list("SELECT Name,State,NodeDrainStatus FROM MSCluster_Node").stream()
-                        .map(node -> new WindowsCluster.Part(name(node), nodeState(node)))
-                        .toList(),
-                list(GROUPS + own).stream()
-                        .map(role -> new WindowsCluster.Part(
-                                vmOfGroup.getOrDefault(name(role), name(role)), word(role, "State", ROLE_STATES)))
-                        .toList(),
-                calls
-                        .listOptional(
-                                "the Cluster Shared Volumes",
-                                query("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume"))
-                        .stream()
-                        .map(volume -> new WindowsCluster.Part(name(volume), word(volume, "FaultState", VOLUME_STATES)))
-                        .toList(),
-                "");
+        List<WindowsCluster.Node> nodes = list("SELECT Name,State,NodeDrainStatus FROM MSCluster_Node").stream()
+                .map(node -> new WindowsCluster.Node(name(node), nodeState(node)))
+                .toList();
+        List<WindowsCluster.Role> roles = list(GROUPS).stream()
+                .map(role -> new WindowsCluster.Role(
+                        vmOfGroup.getOrDefault(name(role), name(role)),
+                        name(role),
+                        role.text("OwnerNode").orElse(""),
+                        state(role, "State", ROLE_STATES).orElse(RoleState.UNKNOWN)))
+                .toList();
+        List<WindowsCluster.Volume> volumes = calls
+                .listOptional(
+                        "the Cluster Shared Volumes",
+                        query("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume"))
+                .stream()
+                .map(volume -> new WindowsCluster.Volume(
+                        name(volume), state(volume, "FaultState", VOLUME_STATES).orElse(VolumeState.UNKNOWN)))
+                .toList();
+        return WindowsCluster.seenBy(self(), name, nodes, roles, volumes);
     }
 
-    private static String nodeState(CimInstance node) {
-        String state = word(node, "State", NODE_STATES);
-        return state.equals(WindowsCluster.PAUSED) ? word(node, "NodeDrainStatus", DRAIN_STATES) : state;
+    private static WindowsNodeState nodeState(CimInstance node) {
+        WindowsNodeState state = state(node, "State", NODE_STATES).orElse(WindowsNodeState.UNKNOWN);
+        return state == WindowsNodeState.PAUSED
+                ? state(node, "NodeDrainStatus", DRAIN_STATES).orElse(WindowsNodeState.UNKNOWN)
+                : state;
     }
 
     /** Unknown is -1, which arrives signed or unsigned. */
-    private static String word(CimInstance row, String property, List<String> words) {
+    private static <S> Optional<S> state(CimInstance row, String property, List<S> states) {
         long value = row.sint64(property).orElse(-1);
-        return value >= 0 && value < words.size() ? words.get((int) value) : "unknown";
+        return value >= 0 && value < states.size() ? Optional.of(states.get((int) value)) : Optional.empty();
     }
 
     /**
@@ -199,12 +214,12 @@ public final class FailoverCluster {
     /** See {@link HostManagement#obey}. A node that is being drained, or is up, is not asked for the same again. */
     void obey(WindowsOrder order) {
         CimReference node = reference("MSCluster_Node", self());
-        String state = calls.get("the Windows cluster", node)
+        WindowsNodeState state = calls.get("the Windows cluster", node)
                 .map(FailoverCluster::nodeState)
-                .orElse("");
-        if (order.failback().isEmpty() && !state.equals(WindowsCluster.DRAINING)) {
+                .orElse(WindowsNodeState.UNKNOWN);
+        if (order.failback().isEmpty() && state != WindowsNodeState.DRAINING) {
             invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
-        } else if (order.failback().isPresent() && !state.equals(WindowsCluster.UP)) {
+        } else if (order.failback().isPresent() && state != WindowsNodeState.UP) {
             int type = switch (order.failback().get()) {
                 case NONE -> 0;
                 case IMMEDIATE -> 1;

@@ -3,57 +3,97 @@ package io.drover.model.windows;
 import io.drover.model.text.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /**
- * A Windows failover cluster, as one of its hosts sees it.
+ * A Windows failover cluster, as one of its hosts sees it. Immutable.
  *
  * @param self that host's name in it
  * @param name empty if it does not answer
- * @param roles the VMs that it has on that host, by their names in Hyper-V
+ * @param roles the VMs that it has on that host
+ * @param otherRoles those of its other VMs that have failed, or whose owner is {@linkplain WindowsNodeState#isOut out}.
+ *     No agent may be left to report them. Empty from an agent up to release 0.6.0
  * @param volumes its Cluster Shared Volumes
  * @param trouble why it does not answer; empty if it does
  */
 @RecordBuilder
 public record WindowsCluster(
-        String self, String name, List<Part> nodes, List<Part> roles, List<Part> volumes, String trouble)
+        String self,
+        String name,
+        List<Node> nodes,
+        List<Role> roles,
+        List<Role> otherRoles,
+        List<Volume> volumes,
+        String trouble)
         implements WindowsClusterBuilder.With {
-    public static final String UP = "up";
-    public static final String DOWN = "down";
-    public static final String PAUSED = "paused";
-    public static final String DRAINING = "draining";
-    public static final String DRAINED = "drained";
-    public static final String DRAIN_FAILED = "drain failed";
+
+    /** A node, by its computer name, in which case does not matter. */
+    public record Node(String name, WindowsNodeState state) {}
 
     /**
-     * A node, role or volume.
+     * A role that is a VM.
      *
-     * @param state in words
+     * @param name the VM's name in Hyper-V; the name of the group if the VM is on another host
+     * @param group the role's name in the Windows cluster, which is the same on every host
+     * @param owner the node that has it
      */
-    public record Part(String name, String state) {}
+    public record Role(String name, String group, String owner, RoleState state) {}
+
+    /** A Cluster Shared Volume. */
+    public record Volume(String name, VolumeState state) {}
 
     public WindowsCluster {
         nodes = List.copyOf(nodes);
         roles = List.copyOf(roles);
+        otherRoles = List.copyOf(otherRoles);
         volumes = List.copyOf(volumes);
         trouble = Printable.line(trouble);
     }
 
     /** Describes a cluster that the host may be in, but that does not answer. */
     public static WindowsCluster unknown(String self, String trouble) {
-        return new WindowsCluster(self, "", List.of(), List.of(), List.of(), trouble);
+        return new WindowsCluster(self, "", List.of(), List.of(), List.of(), List.of(), trouble);
     }
 
-    /** Returns the host's own state; empty if it is unknown. */
-    public String ownState() {
+    /** Describes a cluster that answers, given the roles of all its nodes. */
+    public static WindowsCluster seenBy(
+            String self, String name, List<Node> nodes, List<Role> allRoles, List<Volume> volumes) {
+        WindowsCluster cluster = new WindowsCluster(self, name, nodes, List.of(), List.of(), volumes, "");
+        Map<Boolean, List<Role>> byIsOwn = allRoles.stream()
+                .filter(role -> role.owner().equalsIgnoreCase(self)
+                        || role.state() == RoleState.FAILED
+                        || cluster.stateOf(role.owner()).isOut())
+                .collect(Collectors.partitioningBy(role -> role.owner().equalsIgnoreCase(self)));
+        return cluster.withRoles(byIsOwn.getOrDefault(true, List.of()))
+                .withOtherRoles(byIsOwn.getOrDefault(false, List.of()));
+    }
+
+    /** Returns the state of the node with this name. */
+    public WindowsNodeState stateOf(String node) {
         return nodes.stream()
-                .filter(node -> node.name().equalsIgnoreCase(self))
-                .map(Part::state)
+                .filter(each -> each.name().equalsIgnoreCase(node))
+                .map(Node::state)
                 .findFirst()
-                .orElse("");
+                .orElse(WindowsNodeState.UNKNOWN);
+    }
+
+    public WindowsNodeState ownState() {
+        return stateOf(self);
+    }
+
+    /** Returns the other nodes that are out or paused. */
+    public List<Node> othersNotUp() {
+        return nodes.stream()
+                .filter(node ->
+                        node.state() != WindowsNodeState.UP && !node.name().equalsIgnoreCase(self))
+                .toList();
     }
 
     /** Whether the host has no roles and is given none. */
     public boolean isEmptied() {
-        return roles.isEmpty() && List.of(DRAINED, PAUSED, DOWN).contains(ownState());
+        return roles.isEmpty()
+                && List.of(WindowsNodeState.DRAINED, WindowsNodeState.PAUSED, WindowsNodeState.DOWN)
+                        .contains(ownState());
     }
 }

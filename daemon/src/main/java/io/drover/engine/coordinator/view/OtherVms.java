@@ -54,7 +54,7 @@ public final class OtherVms {
     public static Set<String> roles(ClusterView view, NodeId node) {
         return view.node(node).flatMap(NodeView::report).flatMap(NodeReport::windows).stream()
                 .flatMap(windows -> windows.cluster().roles().stream())
-                .map(WindowsCluster.Part::name)
+                .map(WindowsCluster.Role::name)
                 .collect(Collectors.toSet());
     }
 }

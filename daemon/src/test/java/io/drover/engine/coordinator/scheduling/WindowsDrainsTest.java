@@ -14,8 +14,10 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import java.time.Duration;
 import java.util.List;
@@ -33,11 +35,12 @@ class WindowsDrainsTest {
     private Optional<WindowsOrder> obeyed = Optional.empty();
     private String refusal = "";
 
-    private void windowsSays(String state, String... roles) {
-        List<WindowsCluster.Part> own = Stream.of(roles)
-                .map(role -> new WindowsCluster.Part(role, "online"))
+    private void windowsSays(WindowsNodeState state, String... roles) {
+        List<WindowsCluster.Role> own = Stream.of(roles)
+                .map(role -> new WindowsCluster.Role(role, role, "HV1", RoleState.ONLINE))
                 .toList();
-        report(new WindowsCluster("HV1", "WIN", List.of(new WindowsCluster.Part("hv1", state)), own, List.of(), ""));
+        report(new WindowsCluster(
+                "HV1", "WIN", List.of(new WindowsCluster.Node("hv1", state)), own, List.of(), List.of(), ""));
     }
 
     private void report(WindowsCluster windows) {
@@ -59,10 +62,10 @@ class WindowsDrainsTest {
 
     @Test
     void theRolesLeaveFirstAndTheDrainEndsWhenAllHaveLeft() {
-        windowsSays(WindowsCluster.UP, "role");
+        windowsSays(WindowsNodeState.UP, "role");
         assertThat(order()).isEmpty();
         OperationId drain = drainUntilOrdered();
-        windowsSays(WindowsCluster.DRAINING, "role");
+        windowsSays(WindowsNodeState.DRAINING, "role");
 
         cluster.ticks(600);
         assertThat(cluster.operation(drain).steps())
@@ -71,7 +74,7 @@ class WindowsDrainsTest {
                         assertThat(step.message()).isEqualTo("waiting for the Windows cluster to move its roles"));
 
         assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
-        windowsSays(WindowsCluster.DRAINED);
+        windowsSays(WindowsNodeState.DRAINED);
 
         assertThat(cluster.end(drain).state()).isEqualTo(OperationState.COMPLETED);
         assertThat(order()).isEmpty();
@@ -79,7 +82,7 @@ class WindowsDrainsTest {
 
     @Test
     void aWindowsDrainThatHangsDoesNotKeepDroversVmsUntilTheDeadline() {
-        windowsSays(WindowsCluster.DRAINING, "role");
+        windowsSays(WindowsNodeState.DRAINING, "role");
 
         OperationId drain = cluster.begin(Requests.drainWithin("hv1", Duration.ofMinutes(2)));
 
@@ -90,9 +93,9 @@ class WindowsDrainsTest {
 
     @Test
     void aLaterCoordinatorResumesTheNodeOnceWithTheFailbackThatIsAskedFor() {
-        windowsSays(WindowsCluster.UP, "role");
+        windowsSays(WindowsNodeState.UP, "role");
         OperationId drain = drainUntilOrdered();
-        windowsSays(WindowsCluster.DRAINED);
+        windowsSays(WindowsNodeState.DRAINED);
         cluster.end(drain);
         cluster.newCoordinator().ticks(5);
 
@@ -104,17 +107,17 @@ class WindowsDrainsTest {
         assertThat(cluster.operation(resume).state()).isEqualTo(OperationState.RUNNING);
         obeyed = order();
         assertThat(obeyed).contains(new WindowsOrder(drain, Optional.of(FailbackMode.IMMEDIATE)));
-        windowsSays(WindowsCluster.UP, "role");
+        windowsSays(WindowsNodeState.UP, "role");
         assertThat(cluster.end(resume).state()).isEqualTo(OperationState.COMPLETED);
-        windowsSays(WindowsCluster.PAUSED, "role");
+        windowsSays(WindowsNodeState.PAUSED, "role");
         assertThat(order()).as("this pause is somebody else's").isEmpty();
     }
 
     @Test
     void aNodeThatAPersonHadPausedIsDrainedAndNotResumed() {
-        windowsSays(WindowsCluster.PAUSED, "role");
+        windowsSays(WindowsNodeState.PAUSED, "role");
         OperationId drain = drainUntilOrdered();
-        windowsSays(WindowsCluster.DRAINED);
+        windowsSays(WindowsNodeState.DRAINED);
         cluster.end(drain);
 
         OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
@@ -124,9 +127,9 @@ class WindowsDrainsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"up, access denied, refused (access denied)", "drain failed, '', could not move all its roles"})
-    void aDrainThatItDoesNotCarryOutFailsWithTheCmdlet(String state, String answer, String why) {
-        windowsSays(WindowsCluster.UP, "role");
+    @CsvSource({"UP, access denied, refused (access denied)", "DRAIN_FAILED, '', could not move all its roles"})
+    void aDrainThatItDoesNotCarryOutFailsWithTheCmdlet(WindowsNodeState state, String answer, String why) {
+        windowsSays(WindowsNodeState.UP, "role");
         OperationId drain = drainUntilOrdered();
 
         refusal = answer;
@@ -157,13 +160,13 @@ class WindowsDrainsTest {
     @Test
     void failingHealthEmptiesANodeThatHasOnlyRolesUntilItIsWellAgain() {
         cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
-        windowsSays(WindowsCluster.UP, "role");
+        windowsSays(WindowsNodeState.UP, "role");
 
         cluster.host("hv1").health(HealthLevel.CRITICAL);
         cluster.until(() -> order().isPresent(), Duration.ofMinutes(2));
         obeyed = order();
         assertThat(obeyed.orElseThrow().failback()).isEmpty();
-        windowsSays(WindowsCluster.DRAINED);
+        windowsSays(WindowsNodeState.DRAINED);
         cluster.quiet();
         assertThat(order()).isEmpty();
 

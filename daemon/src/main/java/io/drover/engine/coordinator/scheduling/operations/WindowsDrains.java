@@ -17,6 +17,7 @@ import io.drover.model.report.NodeReport;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +58,7 @@ public final class WindowsDrains {
             membership(node, round.view()).ifPresent(windows -> {
                 NodeRecord record = round.node(node.id()).orElseThrow();
                 Optional<Operation> emptying = emptying(round.view(), node.id());
-                boolean isUp = windows.cluster().ownState().equals(WindowsCluster.UP);
+                boolean isUp = windows.cluster().ownState() == WindowsNodeState.UP;
                 boolean isResumed = windows.obeyed()
                         .filter(order -> order.failback().isPresent())
                         .map(WindowsOrder::operation)
@@ -83,12 +84,12 @@ public final class WindowsDrains {
     private static Optional<WindowsOrder> order(ClusterView view, NodeView node, WindowsMembership windows) {
         Optional<OperationId> pause = node.record().windowsPause();
         Optional<OperationId> emptying = emptying(view, node.id()).map(Operation::id);
-        String state = windows.cluster().ownState();
-        if (state.isEmpty()) {
+        WindowsNodeState state = windows.cluster().ownState();
+        if (!windows.cluster().trouble().isEmpty()) {
             return Optional.empty();
         }
         if (emptying.isPresent()) {
-            return emptying.filter(unused -> pause.equals(emptying) || !state.equals(WindowsCluster.UP))
+            return emptying.filter(unused -> pause.equals(emptying) || state != WindowsNodeState.UP)
                     .map(WindowsOrder::drain);
         }
         Optional<Operation> resume = running(view, node.id())
@@ -156,7 +157,7 @@ public final class WindowsDrains {
         }
         Optional<WindowsOrder> obeyed =
                 windows.obeyed().filter(order -> order(view, node, windows).equals(Optional.of(order)));
-        boolean hasFailed = operation.emptiesNode() && cluster.ownState().equals(WindowsCluster.DRAIN_FAILED);
+        boolean hasFailed = operation.emptiesNode() && cluster.ownState() == WindowsNodeState.DRAIN_FAILED;
         if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
             return new Progress.Pending();
         }

@@ -1,0 +1,17 @@
+package io.drover.model.windows;
+
+/** The state of a role in a Windows failover cluster. */
+public enum RoleState implements WindowsState {
+    /** Its VM runs. */
+    ONLINE,
+    /** Somebody has stopped or saved its VM. */
+    OFFLINE,
+    /** Windows could not start it or keep it running. */
+    FAILED,
+    /** Some of its resources are online. */
+    PARTLY_ONLINE,
+    /** It is starting, stopping or moving. */
+    PENDING,
+    /** The cluster does not say. */
+    UNKNOWN
+}

@@ -1,0 +1,15 @@
+package io.drover.model.windows;
+
+/** The state of a Cluster Shared Volume. */
+public enum VolumeState implements WindowsState {
+    /** Nothing is wrong. */
+    ONLINE,
+    /** Nodes reach it through another node, which is normal for some kinds of storage. */
+    REDIRECTED,
+    /** It cannot be read or written. */
+    NO_ACCESS,
+    /** An administrator has put it into maintenance mode. */
+    IN_MAINTENANCE,
+    /** The cluster does not say. */
+    UNKNOWN
+}

@@ -1,0 +1,31 @@
+package io.drover.model.windows;
+
+/** The state of a node in a Windows failover cluster. */
+public enum WindowsNodeState implements WindowsState {
+    /** It votes and takes roles. */
+    UP,
+    /** Its host is off, or its cluster service is not running. */
+    DOWN,
+    /** It is paused, and no drain was requested. */
+    PAUSED,
+    /** It is paused, and its roles are leaving. */
+    DRAINING,
+    /** It is paused, and its roles have left. */
+    DRAINED,
+    /** It is paused, and some roles could not leave. */
+    DRAIN_FAILED,
+    /** Its cluster service is starting. */
+    JOINING,
+    /** The cluster does not say, or reports a state such as Isolated or Quarantined. */
+    UNKNOWN;
+
+    /** Returns whether the node is not known to take part in its cluster. A paused node does. */
+    public boolean isOut() {
+        return this == DOWN || this == JOINING || this == UNKNOWN;
+    }
+
+    /** Returns whether the node votes, but takes no roles. */
+    public boolean isPaused() {
+        return this != UP && !isOut();
+    }
+}
