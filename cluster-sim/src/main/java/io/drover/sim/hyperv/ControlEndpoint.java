@@ -29,8 +29,8 @@ import java.util.stream.Collectors;
  * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX][&text=LINES]}, {@code POST
  * /delay?ms=N[&host=HOST]}, {@code POST /restart?host=HOST}, {@code /power-off} and {@code /power-on}. {@code GET
  * /truth} reports what the guests did and lost, {@code /calls} how many requests each host had, {@code /effort} what
- * they made it do, {@code /states} since when each VM is in its state, {@code /touches} who changed them, and {@code
- * /roles} where a Windows cluster has its roles. {@link EstateControls} has the other requests, except those for the
+ * they made it do, {@code /states} since when each VM is in its state, {@code /touches} who changed them, {@code
+ * /roles} where a Windows cluster has its roles, and {@code /cluster/state} how it is. {@link EstateControls} has the other requests, except those for the
  * share: {@code POST /share/hang[?host=HOST][&on=false]}, and on Samba {@code POST /share/rate?bytes=N[&host=HOST]},
  * {@code POST /share/free?bytes=N} and {@code GET /share}, which counts bytes.
  */
@@ -45,6 +45,8 @@ final class ControlEndpoint implements AutoCloseable {
             this::touches,
             "/roles",
             this::roles,
+            "/cluster/state",
+            this::clusterState,
             "/calls",
             this::calls,
             "/counters",
@@ -212,6 +214,10 @@ final class ControlEndpoint implements AutoCloseable {
                 new StringBuilder("half-hours " + hosts.site().cluster().halfHours() + "\n");
         hosts.site().cluster().owners().forEach((role, owner) -> text.append(role + " " + owner + "\n"));
         return text.toString();
+    }
+
+    private String clusterState() {
+        return String.join("\n", hosts.site().cluster().describe()) + "\n";
     }
 
     private void failNext(ControlQuery query, String host) {

@@ -1,7 +1,6 @@
 package io.drover.sim.hyperv;
 
 import io.drover.sim.hyperv.host.Backups;
-import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.EmulatedReplication;
 import io.drover.sim.hyperv.host.EnabledState;
@@ -70,14 +69,9 @@ final class EstateControls {
         all.put("/vm/stall", this::stall);
         all.put("/vm/backup", this::backUp);
         all.put("/vm/restore", query -> backups(query).restore(query.seconds()));
-        all.put("/cluster", this::cluster);
         all.put("/cluster/role", this::addRole);
-        all.put("/cluster/drain", query -> hosts.site().cluster().pause(host(query), true));
-        all.put(
-                "/cluster/resume",
-                query -> hosts.site()
-                        .cluster()
-                        .resume(host(query), query.flag("failback").orElse(false) ? 1 : 0));
+        all.put("/cluster/role/fail", this::failRole);
+        all.putAll(new ClusterControls(hosts).requests());
         return all;
     }
 
@@ -92,6 +86,7 @@ final class EstateControls {
                 .ifPresent(equipment::install);
         query.find("processor").ifPresent(equipment::setProcessorMaker);
         query.number("disk-health").ifPresent(host(query).healthRecords()::setDiskHealth);
+        query.flag("disk-in-pool").ifPresent(host(query).healthRecords()::setDiskInPool);
         query.flag("gpu").ifPresent(equipment::setGpu);
         query.flag("fibre-channel").ifPresent(equipment::setFibreChannel);
         query.list("keys-of").forEach(other -> equipment.copyKeysOf(hosts.host(other)));
@@ -189,11 +184,9 @@ final class EstateControls {
         }
     }
 
-    private void cluster(ControlQuery query) {
-        EmulatedCluster cluster = hosts.site().cluster();
-        query.list("nodes").stream().map(hosts::host).toList().forEach(cluster::join);
-        query.number("pace").ifPresent(cluster::setPace);
-        query.flag("enforced").ifPresent(cluster::setAntiAffinityEnforced);
+    private void failRole(ControlQuery query) {
+        Found found = find(query);
+        hosts.site().cluster().failRole(found.host(), found.vm());
     }
 
     private void addRole(ControlQuery query) {

@@ -4,64 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.sim.hyperv.host.EnabledState;
-import java.io.IOException;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** The emulated estate as scripts drive it, in time that the test advances. */
-class ControlEndpointTest extends HostsFixture {
-    private final HttpClient client = HttpClient.newHttpClient();
-    private ControlEndpoint control;
-
-    @Override
-    EmulatedHostsSettings settings() {
-        return EmulatedHostsSettingsBuilder.builder(super.settings().of(3, 3))
-                .tickEvery(Duration.ofSeconds(1))
-                .build();
-    }
-
-    @BeforeEach
-    void open() throws IOException {
-        control = new ControlEndpoint(hosts, 0);
-    }
-
-    @AfterEach
-    void closeControl() {
-        control.close();
-    }
-
-    private HttpResponse<String> send(String method, String request) throws Exception {
-        HttpRequest call = HttpRequest.newBuilder(control.address().resolve(request))
-                .method(method, HttpRequest.BodyPublishers.noBody())
-                .build();
-        return client.send(call, HttpResponse.BodyHandlers.ofString());
-    }
-
-    private void post(String... requests) throws Exception {
-        for (String request : requests) {
-            assertThat(send("POST", request).body()).as(request).isEqualTo("done\n");
-        }
-    }
-
-    private String get(String report) throws Exception {
-        return send("GET", report).body();
-    }
-
+class ControlEndpointTest extends ControlFixture {
     private EnabledState state() {
         return hosts.host("HV1").vm(VM).orElseThrow().state();
     }

@@ -12,6 +12,8 @@ final class ClusterMethods {
     private static final long NODE_NOT_PAUSED = 0x800713C2L;
     /** Win32 error 5023. */
     private static final long INVALID_STATE = 0x8007139FL;
+    /** Win32 error 5987, ERROR_CLUSTER_SPACE_DEGRADED. */
+    private static final long SPACE_DEGRADED = 0x80071763L;
 
     private final EmulatedHost host;
 
@@ -32,7 +34,11 @@ final class ClusterMethods {
     }
 
     private Map<String, Object> pause(CimObject target, Map<String, Object> inputs) {
-        cluster().pause(node(target), option(inputs, "DrainType", 0, 2) > 0);
+        boolean drains = option(inputs, "DrainType", 0, 2) > 0;
+        if (cluster().isRepairing()) {
+            throw new ProviderFault(SPACE_DEGRADED, "A clustered space is in a degraded condition.");
+        }
+        cluster().pause(node(target), drains);
         return Map.of();
     }
 

@@ -1,10 +1,24 @@
 package io.drover.sim.hyperv.host;
 
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.time.Instant;
 import java.util.Optional;
 
 /** A host as its Windows cluster sees it. Not thread-safe. */
 final class ClusterNode {
+    /** The values of State. */
+    enum State {
+        UP(0),
+        DOWN(1),
+        PAUSED(2);
+
+        final long code;
+
+        State(long code) {
+            this.code = code;
+        }
+    }
+
     /** The values of NodeDrainStatus. */
     enum Drain {
         NONE(0),
@@ -23,14 +37,36 @@ final class ClusterNode {
     boolean isPaused;
     Drain drain = Drain.NONE;
 
-    /** When it last lost its power, until the cluster has dealt with that. */
+    /** Whether its host has power, and its cluster service runs. */
+    boolean isActive;
+
+    /** Whether somebody has stopped its cluster service since its host booted. */
+    boolean isServiceStopped;
+
+    /** When it last went down, until the cluster has dealt with that. */
     Optional<Instant> lostAt = Optional.empty();
 
     ClusterNode(EmulatedHost host) {
         this.host = host;
+        this.isActive = host.isUp();
     }
 
     boolean takesRoles() {
-        return host.isUp() && !isPaused;
+        return isActive && !isPaused && !isQuarantined();
+    }
+
+    boolean isQuarantined() {
+        return host.has(Misbehaviour.CLUSTER_QUARANTINED);
+    }
+
+    boolean canStartService() {
+        return host.isUp() && !isServiceStopped && !host.has(Misbehaviour.CLUSTER_SERVICE_FAILS);
+    }
+
+    State state() {
+        if (!isActive) {
+            return State.DOWN;
+        }
+        return isPaused ? State.PAUSED : State.UP;
     }
 }

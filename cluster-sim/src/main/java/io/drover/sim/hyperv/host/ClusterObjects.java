@@ -20,9 +20,9 @@ final class ClusterObjects {
     private static final long VM_GROUP = 111;
     private static final long CORE_GROUP = 1;
     private static final String CORE = "Cluster Group";
-    private static final long ONLINE = 0;
-    private static final long OFFLINE = 1;
-    private static final long PENDING = 4;
+    private static final long NORMAL = 0;
+    private static final long ISOLATED = 1;
+    private static final long QUARANTINED = 2;
 
     private final EmulatedHost host;
     private final EmulatedCluster cluster;
@@ -36,7 +36,9 @@ final class ClusterObjects {
         if (!cluster.has(host) && !host.misbehaviours().has(Misbehaviour.CLUSTER_FEATURE)) {
             throw new ProviderFault(ProviderFault.INVALID_NAMESPACE, "There is no namespace " + Schema.CLUSTER + ".");
         }
-        if (!cluster.has(host) || !cluster.hasQuorum() || host.misbehaviours().has(Misbehaviour.CLUSTER_SILENT)) {
+        if (!cluster.runsOn(host)
+                || !cluster.hasQuorum()
+                || host.misbehaviours().has(Misbehaviour.CLUSTER_SILENT)) {
             throw new ProviderFault(NO_ENDPOINT, "The cluster service cannot be reached.");
         }
         return switch (type.name()) {
@@ -48,7 +50,8 @@ final class ClusterObjects {
             case "MSCluster_ResourceGroup" -> groups(type);
             case "MSCluster_Resource" -> resources(type);
             case "MSCluster_ClusterSharedVolume" ->
-                List.of(named(type, EmulatedCluster.VOLUME).with("FaultState", 0L));
+                List.of(named(type, ClusterStorage.VOLUME)
+                        .with("FaultState", cluster.storage().access().code));
             default -> List.of();
         };
     }
@@ -63,10 +66,11 @@ final class ClusterObjects {
     }
 
     private static CimObject node(SchemaClass type, ClusterNode node) {
-        long state = node.isPaused ? 2 : 0;
+        long status = !node.isActive && node.lostAt.isPresent() ? ISOLATED : NORMAL;
         return named(type, nameOf(node.host))
                 .with("NodeDrainStatus", node.drain.code)
-                .with("State", node.host.isUp() ? state : 1L);
+                .with("State", node.state().code)
+                .with("StatusInformation", node.isQuarantined() ? QUARANTINED : status);
     }
 
     /** Every cluster has a group of its own, which is no VM. */
@@ -75,16 +79,15 @@ final class ClusterObjects {
         all.add(named(type, CORE)
                 .with("GroupType", CORE_GROUP)
                 .with("OwnerNode", nameOf(host))
-                .with("State", ONLINE));
+                .with("State", ClusterRole.State.ONLINE.code));
         for (ClusterRole role : cluster.roles()) {
-            long settled = role.isOnline ? ONLINE : OFFLINE;
             all.add(named(type, role.name)
                     .with("AntiAffinityClassNames", role.policy.antiAffinity())
                     .with("AutoFailbackType", role.policy.failsBack() ? 1L : 0L)
                     .with("GroupType", VM_GROUP)
                     .with("OwnerNode", nameOf(role.owner))
                     .with("Priority", role.policy.priority())
-                    .with("State", role.move.isPresent() ? PENDING : settled));
+                    .with("State", role.state().code));
         }
         return all;
     }

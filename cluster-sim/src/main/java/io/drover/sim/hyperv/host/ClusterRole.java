@@ -6,6 +6,20 @@ import java.util.Optional;
 
 /** A VM that a Windows cluster manages. Not thread-safe. */
 final class ClusterRole {
+    /** The values of its group's State. */
+    enum State {
+        ONLINE(0),
+        OFFLINE(1),
+        FAILED(2),
+        PENDING(4);
+
+        final long code;
+
+        State(long code) {
+            this.code = code;
+        }
+    }
+
     final String name;
     final String vmId;
     final RolePolicy policy;
@@ -16,6 +30,9 @@ final class ClusterRole {
 
     /** Whether its VM was running when its owner was last alive. */
     boolean isOnline;
+
+    /** Whether its VM has failed or could not start, and has not run since. */
+    boolean hasFailed;
 
     /** Where it is queued to move, or is moving. */
     Optional<EmulatedHost> target = Optional.empty();
@@ -34,6 +51,16 @@ final class ClusterRole {
 
     Optional<Vm> vm() {
         return owner.vm(vmId);
+    }
+
+    State state() {
+        if (move.isPresent()) {
+            return State.PENDING;
+        }
+        if (hasFailed) {
+            return State.FAILED;
+        }
+        return isOnline ? State.ONLINE : State.OFFLINE;
     }
 
     /** Returns where it will be once its move has ended. */

@@ -10,21 +10,21 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /**
- * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as most of
- * its nodes are up. Its public methods take the site lock.
+ * The Windows failover cluster of a site. It drains, balances and fails over its roles by itself, as long as it has
+ * most of the votes of its nodes and its witness. Its public methods take the site lock.
  */
 public final class EmulatedCluster {
     static final String NAME = "WINCLUSTER";
-    static final String VOLUME = "C:\\ClusterStorage\\Volume1";
 
     private static final Duration BALANCE_EVERY = Duration.ofMinutes(30);
-    /** How long a node that has fallen silent keeps its roles. */
-    private static final Duration RESILIENCY = Duration.ofMinutes(4);
 
     private final Site site;
     private final Map<String, ClusterNode> nodes = new TreeMap<>();
     private final List<ClusterRole> roles = new ArrayList<>();
     private final RoleMoves moves = new RoleMoves(this);
+    private final ClusterStorage storage;
+    private Duration resiliency = Duration.ofMinutes(4);
+    private boolean hasWitness;
     private long pace = 1;
     private boolean enforcesAntiAffinity;
     private Instant balancedAt = Instant.EPOCH;
@@ -32,6 +32,11 @@ public final class EmulatedCluster {
 
     EmulatedCluster(Site site) {
         this.site = site;
+        this.storage = new ClusterStorage(site);
+    }
+
+    public ClusterStorage storage() {
+        return storage;
     }
 
     /** Makes a host a node, with the cluster's shared volume. */
@@ -50,6 +55,40 @@ public final class EmulatedCluster {
         }
         synchronized (site.lock()) {
             pace = times;
+        }
+    }
+
+    /** Sets how long a node that has gone down keeps its roles. Windows' default is four minutes. */
+    public void setResiliency(Duration period) {
+        synchronized (site.lock()) {
+            resiliency = period;
+        }
+    }
+
+    /** Adds or removes a witness, whose vote lets one node of two go on. */
+    public void setWitness(boolean isThere) {
+        synchronized (site.lock()) {
+            hasWitness = isThere;
+        }
+    }
+
+    /** Stops a node's cluster service until its next boot, or starts it. Its roles lose their disks, and go off. */
+    public void setServiceStopped(EmulatedHost host, boolean isStopped) {
+        synchronized (site.lock()) {
+            ClusterNode node = node(host);
+            if (isStopped) {
+                moves.interrupt(host);
+                leave(node);
+            }
+            node.isServiceStopped = isStopped;
+            rejoin(node);
+        }
+    }
+
+    /** Turns a role's VM off, and leaves the role failed until somebody starts it. */
+    public void failRole(EmulatedHost host, Vm vm) {
+        synchronized (site.lock()) {
+            moves.fail(role(host, vm).orElseThrow(() -> new IllegalArgumentException(vm.name() + " is no role")));
         }
     }
 
@@ -85,10 +124,17 @@ public final class EmulatedCluster {
         }
     }
 
-    /** Pauses a node, and drains it if asked to. */
+    /**
+     * Pauses a node, and drains it if asked to.
+     *
+     * @throws IllegalStateException during a storage repair
+     */
     public void pause(EmulatedHost host, boolean drains) {
         synchronized (site.lock()) {
             ClusterNode node = node(host);
+            if (isRepairing()) {
+                throw new IllegalStateException("no node can be paused during a storage repair");
+            }
             node.isPaused = true;
             node.drain = drains ? ClusterNode.Drain.UNDER_WAY : node.drain;
         }
@@ -126,6 +172,19 @@ public final class EmulatedCluster {
         }
     }
 
+    /** Describes its quorum, storage, nodes and roles, one line each. */
+    public List<String> describe() {
+        synchronized (site.lock()) {
+            List<String> lines = new ArrayList<>();
+            lines.add("quorum " + hasQuorum());
+            lines.add("repairing " + isRepairing());
+            lines.add("volume " + storage.access());
+            nodes.forEach((name, node) -> lines.add("node " + name + " " + node.state()));
+            roles.forEach(role -> lines.add("role " + role.name + " " + role.owner.hostName() + " " + role.state()));
+            return lines;
+        }
+    }
+
     /** Returns how often it has looked whether its nodes are balanced. */
     public long halfHours() {
         synchronized (site.lock()) {
@@ -138,7 +197,18 @@ public final class EmulatedCluster {
     }
 
     boolean hasQuorum() {
-        return nodes.values().stream().filter(node -> node.host.isUp()).count() * 2 > nodes.size();
+        int witness = hasWitness ? 1 : 0;
+        long active = nodes.values().stream().filter(node -> node.isActive).count();
+        return (active + witness) * 2 > nodes.size() + witness;
+    }
+
+    /** Returns whether the cluster service runs on a host. */
+    boolean runsOn(EmulatedHost host) {
+        return has(host) && node(host).isActive;
+    }
+
+    boolean isRepairing() {
+        return !storage.underRepair().isEmpty();
     }
 
     boolean enforcesAntiAffinity() {
@@ -176,20 +246,45 @@ public final class EmulatedCluster {
     /** Notes that a host has lost its power. */
     void lose(EmulatedHost host) {
         if (has(host)) {
-            node(host).lostAt = Optional.of(host.now());
+            node(host).isServiceStopped = false;
+            leave(node(host));
+        }
+    }
+
+    /** Notes that a host has booted. */
+    void welcome(EmulatedHost host) {
+        if (has(host)) {
+            rejoin(node(host));
+        }
+    }
+
+    private void leave(ClusterNode node) {
+        if (node.isActive) {
+            node.isActive = false;
+            node.lostAt = Optional.of(node.host.now());
+            storage.nodeLeft(node.host);
+        }
+    }
+
+    private void rejoin(ClusterNode node) {
+        if (!node.isActive && node.canStartService()) {
+            node.isActive = true;
+            storage.nodeReturned(node.host);
         }
     }
 
     void tick() {
+        // Windows keeps trying to start a cluster service that has failed.
+        nodes.values().forEach(this::rejoin);
         if (!hasQuorum()) {
             return;
         }
         for (ClusterNode node : nodes.values()) {
             if (node.lostAt
-                    .filter(at -> node.host.isUp() || hasPassed(RESILIENCY, at))
+                    .filter(at -> node.isActive || hasPassed(resiliency, at))
                     .isPresent()) {
                 node.lostAt = moves.failOver(node) ? Optional.empty() : node.lostAt;
-            } else if (node.drain == ClusterNode.Drain.UNDER_WAY && node.host.isUp()) {
+            } else if (node.drain == ClusterNode.Drain.UNDER_WAY && node.isActive) {
                 moves.drain(node);
             }
         }

@@ -423,8 +423,11 @@ public final class EmulatedHost implements Repository, Methods {
             isServiceStopped = false;
             restartService();
             follow();
+            site.cluster().welcome(this);
             for (Vm vm : vms.values()) {
-                if (vm.startsWithHost() && !vm.isPlanned && !vm.state.isInMemory()) {
+                // Only its cluster starts a role.
+                boolean isRole = site.cluster().role(this, vm).isPresent();
+                if (vm.startsWithHost() && !isRole && !vm.isPlanned && !vm.state.isInMemory()) {
                     var unused = new PowerMethods(this).request(vm, EnabledState.RUNNING.enabledState());
                 }
                 vm.wasRunning = false;

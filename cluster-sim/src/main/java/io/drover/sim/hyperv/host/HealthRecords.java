@@ -12,12 +12,15 @@ import java.util.stream.IntStream;
 public final class HealthRecords {
     private static final String VMMS_LOG = "Microsoft-Windows-Hyper-V-VMMS-Admin";
     private static final String VMMS = "Microsoft-Windows-Hyper-V-VMMS";
+    private static final long IN_A_POOL = 2;
+    private static final long INSUFFICIENT_CAPACITY = 7;
 
     private record Entry(String log, String source, long code, List<String> values, Instant at) {}
 
     private final EmulatedHost host;
     private final List<Entry> entries = new ArrayList<>();
     private long diskHealth;
+    private boolean isDiskInPool;
     private boolean showsVmmsLog = true;
 
     HealthRecords(EmulatedHost host) {
@@ -50,6 +53,11 @@ public final class HealthRecords {
         diskHealth = status;
     }
 
+    /** Puts the disk into a storage pool of this host alone, or takes it out. */
+    public void setDiskInPool(boolean isInPool) {
+        isDiskInPool = isInPool;
+    }
+
     List<CimObject> events(SchemaClass type) {
         return IntStream.range(0, entries.size())
                 .filter(index -> showsVmmsLog || !entries.get(index).log().equals(VMMS_LOG))
@@ -72,11 +80,25 @@ public final class HealthRecords {
                 .count();
     }
 
+    /** Each node of a Windows cluster lists the disks of the whole pool, after its own. */
     List<CimObject> disks(SchemaClass type) {
-        return List.of(new CimObject(type)
-                .with("ObjectId", Switches.id(host.hostName(), "disk"))
-                .with("DeviceId", "0")
+        List<CimObject> all = new ArrayList<>();
+        all.add(disk(type, host.hostName(), 0, diskHealth, isDiskInPool));
+        EmulatedCluster cluster = host.site().cluster();
+        if (cluster.has(host)) {
+            cluster.storage()
+                    .poolDisks()
+                    .forEach((node, health) -> all.add(disk(type, node, 1000 + all.size(), health, true)));
+        }
+        return all;
+    }
+
+    private static CimObject disk(SchemaClass type, String owner, int number, long health, boolean isInPool) {
+        return new CimObject(type)
+                .with("ObjectId", Switches.id(owner, "disk " + number))
+                .with("CannotPoolReason", List.of(isInPool ? IN_A_POOL : INSUFFICIENT_CAPACITY))
+                .with("DeviceId", Integer.toString(number))
                 .with("FriendlyName", "Emulated disk")
-                .with("HealthStatus", diskHealth));
+                .with("HealthStatus", health);
     }
 }

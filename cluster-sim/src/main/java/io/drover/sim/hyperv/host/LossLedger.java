@@ -44,8 +44,12 @@ public final class LossLedger {
     }
 
     void note(Vm vm, String what) {
+        note(about(vm, what));
+    }
+
+    void note(String loss) {
         if (incidents.size() < INCIDENTS_MAX) {
-            incidents.add(about(vm, what));
+            incidents.add(loss);
         }
     }
 

@@ -210,7 +210,16 @@ final class Migration {
         job.isStuck = source.misbehaviours().has(Misbehaviour.MIGRATION_HANGS);
         if (source.misbehaviours().has(Misbehaviour.MIGRATION_FAILS)) {
             fail(MsvmError.CONNECTION_RESET, "an existing connection was closed by the remote host");
+        } else if (request.movesVm() && target().filter(this::failsToReceive).isPresent()) {
+            fail(
+                    MsvmError.UNSPECIFIED,
+                    "the operation failed at migration destination '" + request.destination() + "'");
         }
+    }
+
+    private boolean failsToReceive(EmulatedHost target) {
+        return target.has(Misbehaviour.INCOMING_MIGRATION_FAILS)
+                || (vm.state.isInMemory() && target.has(Misbehaviour.WORKER_START_FAILS));
     }
 
     private void fail(long hresult, String why) {

@@ -12,6 +12,7 @@ import io.drover.sim.hyperv.schema.Schema;
  * @param text in the host's language
  */
 record MsvmError(String messageId, long hresult, String text) {
+    static final long UNSPECIFIED = 0x80004005L;
     static final long ACCESS_DENIED = 0x80070005L;
     static final long FILE_NOT_FOUND = 0x80070002L;
     static final long PATH_NOT_FOUND = 0x80070003L;

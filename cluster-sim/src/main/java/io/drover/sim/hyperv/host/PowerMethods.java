@@ -128,6 +128,7 @@ final class PowerMethods {
         if (problem.isPresent()) {
             vm.become(from, host.now());
             host.jobs.fail(job, List.of(problem.get()));
+            host.site().cluster().role(host, vm).ifPresent(role -> role.hasFailed = true);
         } else if (from == EnabledState.SAVED && vm.guest.isPresent()) {
             host.attachDisks(vm);
             vm.processId = host.newProcess();
@@ -147,6 +148,10 @@ final class PowerMethods {
                 .or(() -> Fittings.deviceProblem(host, vm));
         if (told.isPresent()) {
             return told;
+        }
+        if (host.has(Misbehaviour.WORKER_START_FAILS)) {
+            return Optional.of(
+                    MsvmError.of("", MsvmError.UNSPECIFIED, "'" + vm.name() + "' failed to start worker process"));
         }
         long free = host.freeMemory() + (vm.state == EnabledState.STARTING ? vm.memory() : 0);
         boolean isShort = !host.hasRoom(vm.memory(), free);

@@ -44,7 +44,7 @@ final class RoleMoves {
     }
 
     /**
-     * Starts the roles of a node that has lost its power, there if it is back. Returns whether all have found a node.
+     * Starts the roles of a node that has gone down, there if it is back. Returns whether all have found a node.
      */
     boolean failOver(ClusterNode node) {
         boolean isDone = true;
@@ -72,11 +72,38 @@ final class RoleMoves {
         role.target = Optional.empty();
         role.move = Optional.empty();
         source.site().touches().note(vm, Touches.Hand.CLUSTER, "failover");
-        if (role.isOnline
-                && role.policy.priority() > 0
-                && new PowerMethods(target).startProblem(vm).isEmpty()) {
-            target.boot(vm);
+        if (role.isOnline && role.policy.priority() > 0) {
+            role.hasFailed = new PowerMethods(target).startProblem(vm).isPresent();
+            if (!role.hasFailed) {
+                target.boot(vm);
+            }
         }
+    }
+
+    /** Ends the moves to and from a running host whose cluster service stops, and turns its roles' VMs off. */
+    void interrupt(EmulatedHost host) {
+        cluster.roles().stream().filter(role -> role.destination() == host).forEach(RoleMoves::abortMove);
+        on(host).forEach(RoleMoves::turnOff);
+    }
+
+    void fail(ClusterRole role) {
+        turnOff(role);
+        role.isOnline = false;
+        role.hasFailed = true;
+    }
+
+    private static void turnOff(ClusterRole role) {
+        abortMove(role);
+        role.vm()
+                .filter(vm -> vm.state.isInMemory())
+                .ifPresent(vm -> new PowerMethods(role.owner).settle(vm, EnabledState.OFF));
+    }
+
+    private static void abortMove(ClusterRole role) {
+        role.move.filter(job -> !job.isOver()).ifPresent(job -> {
+            job.undo.run();
+            role.owner.jobs.fail(job, List.of(MsvmError.of("", 0, "The cluster has ended the migration.")));
+        });
     }
 
     /** Follows a role's VM, and begins or ends its move. */
@@ -87,6 +114,7 @@ final class RoleMoves {
         }
         Vm vm = role.vm().get();
         role.isOnline = vm.state.isInMemory();
+        role.hasFailed &= vm.state != EnabledState.RUNNING;
         if (role.move.filter(Job::isOver).isPresent()) {
             boolean hasFailed = role.destination() != role.owner;
             if (hasFailed && node.drain == ClusterNode.Drain.UNDER_WAY) {

@@ -116,8 +116,10 @@ final class SystemParts {
                         "C:\\Windows\\System32\\svchost.exe -k NetworkService -p")));
         CimObject cluster = service(type, "ClusSvc", "Cluster Service", "C:\\Windows\\Cluster\\clussvc.exe -s");
         if (host.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE)
-                || host.site().cluster().has(host)) {
+                || host.site().cluster().runsOn(host)) {
             all.add(cluster);
+        } else if (host.site().cluster().has(host)) {
+            all.add(cluster.with("Started", false).with("State", "Stopped"));
         } else if (host.misbehaviours().has(Misbehaviour.CLUSTER_FEATURE)) {
             all.add(cluster.with("StartMode", "Disabled").with("Started", false).with("State", "Stopped"));
         }

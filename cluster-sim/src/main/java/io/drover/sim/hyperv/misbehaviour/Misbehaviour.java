@@ -20,6 +20,8 @@ public enum Misbehaviour {
     MIGRATION_FAILS,
     /** An outgoing migration stalls halfway and never ends by itself. */
     MIGRATION_HANGS,
+    /** An incoming migration passes every check, and fails halfway. The VM keeps running on the source. */
+    INCOMING_MIGRATION_FAILS,
     /** The check before an outgoing migration never finishes. */
     CHECK_HANGS,
     /** A system's compatibility information does not fit in an envelope. */
@@ -86,6 +88,8 @@ public enum Misbehaviour {
     INVALID_STATE,
     /** VMs do not start: there is not enough memory. */
     START_FAILS,
+    /** No worker process starts, so VMs neither start nor arrive by live migration. Those that run go on. */
+    WORKER_START_FAILS,
     /** Guests ignore all shutdown requests. */
     SHUTDOWN_IGNORED,
     /** Guests are locked and shut down only by force. */
@@ -135,6 +139,10 @@ public enum Misbehaviour {
     CLUSTER_FEATURE,
     /** The cluster provider fails, as it does for a while after a boot. */
     CLUSTER_SILENT,
+    /** The cluster service does not start, so the node stays down after its next boot. One that runs goes on. */
+    CLUSTER_SERVICE_FAILS,
+    /** The node is quarantined and takes no roles, although its State still says that it is up. */
+    CLUSTER_QUARANTINED,
     /** The cluster provider answers queries, and refuses every method that changes something. */
     CLUSTER_REFUSES,
     /** The resources of the cluster come without their private properties. */
