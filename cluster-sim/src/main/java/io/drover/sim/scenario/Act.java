@@ -11,6 +11,8 @@ import io.drover.model.settings.Rack;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.VolumeState;
+import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
 import io.drover.sim.world.FileFaults;
@@ -263,6 +265,30 @@ public sealed interface Act {
 
     /** From now on, an update takes this long, and a host that a rolling update reboots stays off this long. */
     record UpdateTimes(Duration update, Duration reboot) implements Act {}
+
+    /** From now on, every update that succeeds breaks its host. */
+    record BadPatch(BadPatches.Effect effect) implements Act {}
+
+    /** Something that happens in the Windows cluster. */
+    sealed interface InWindows extends Act {}
+
+    /** A node's cluster service stops, and stays stopped after a reboot, or it starts again. */
+    record ClusterService(NodeId node, boolean isUp) implements InWindows {}
+
+    /** A person pauses and drains a node in Windows, or resumes it with failback. */
+    record WindowsPause(NodeId node, boolean isPaused) implements InWindows {}
+
+    /** The Windows cluster loses its witness, or gets it back. */
+    record WindowsWitness(boolean isUp) implements InWindows {}
+
+    /** A storage repair begins, during which Windows pauses no node. */
+    record StorageRepair(Duration length) implements InWindows {}
+
+    /** A role crashes and starts on no node, or is repaired. */
+    record RoleFault(VmId vm, boolean isFailed) implements InWindows {}
+
+    /** A Cluster Shared Volume that holds no role's files changes its state. */
+    record SharedVolume(VolumeState state) implements InWindows {}
 
     /** Ends the maintenance run. */
     record CancelMaintenance() implements Act {}

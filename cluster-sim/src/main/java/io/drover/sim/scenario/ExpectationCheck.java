@@ -1,7 +1,12 @@
 package io.drover.sim.scenario;
 
+import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.windows.WindowsState;
+import io.drover.sim.world.World;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -10,6 +15,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** Compares a scenario's outcome with its expectations. */
@@ -37,11 +43,41 @@ public final class ExpectationCheck {
         ExpectationCheck verdicts = new ExpectationCheck(vms, nodes);
         expected.vms().forEach((vm, wanted) -> verdicts.vm(vm, wanted, workingUnseen.contains(vm)));
         expected.nodes().forEach(verdicts::node);
-        expected.fenced().ifPresent(wanted -> verdicts.fenced(wanted, fenced));
+        expected.fenced().ifPresent(wanted -> verdicts.exactly("fenced", wanted, fenced));
         expected.maxOutage().forEach(verdicts::outage);
         expected.separate().forEach(verdicts::separate);
         expected.together().forEach(verdicts::together);
         return verdicts.broken;
+    }
+
+    /** Describes the unmet expectations about the rolling update and the Windows cluster, which only the simulator has. */
+    static List<String> ofWorld(Expectations expected, World world) {
+        ExpectationCheck verdicts = new ExpectationCheck(new TreeMap<>(), new TreeMap<>());
+        Maintenance run = world.ensemble()
+                .truth(RecordKey.CONFIG)
+                .flatMap(ClusterSettings::maintenanceRun)
+                .orElse(Maintenance.NONE);
+        Expectations.OfUpdate update = expected.update();
+        update.done().ifPresent(wanted -> verdicts.exactly("updated", wanted, Set.copyOf(run.done())));
+        update.failed()
+                .ifPresent(wanted -> verdicts.exactly(
+                        "failed to update", wanted, run.failed().keySet()));
+        update.patched()
+                .ifPresent(wanted ->
+                        verdicts.exactly("patched", wanted, world.patches().hosts()));
+        expected.windowsNodes()
+                .forEach((node, state) -> verdicts.state(
+                        "Windows node " + node, state, world.windows().state(node)));
+        expected.roles()
+                .forEach((vm, state) -> verdicts.state(
+                        "role " + vm, state, world.windows().roles().state(vm)));
+        return verdicts.broken;
+    }
+
+    private void state(String subject, WindowsState expected, WindowsState found) {
+        if (!expected.equals(found)) {
+            broken.add(subject + ": state " + found.text() + " (expected: " + expected.text() + ")");
+        }
     }
 
     private void vm(VmId vm, Expectations.OfVm expected, boolean isWorkingUnseen) {
@@ -82,9 +118,9 @@ public final class ExpectationCheck {
         }
     }
 
-    private void fenced(Set<NodeId> expected, Set<NodeId> found) {
+    private void exactly(String what, Set<NodeId> expected, Set<NodeId> found) {
         if (!expected.equals(found)) {
-            broken.add("fenced: " + new TreeSet<>(found) + " (expected: " + new TreeSet<>(expected) + ")");
+            broken.add(what + ": " + new TreeSet<>(found) + " (expected: " + new TreeSet<>(expected) + ")");
         }
     }
 

@@ -2,6 +2,8 @@ package io.drover.sim.scenario;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -24,7 +26,21 @@ public record Expectations(
         Optional<Set<NodeId>> fenced,
         Map<VmId, Duration> maxOutage,
         List<List<VmId>> separate,
-        List<List<VmId>> together) {
+        List<List<VmId>> together,
+        OfUpdate update,
+        Map<NodeId, WindowsNodeState> windowsNodes,
+        Map<VmId, RoleState> roles) {
+
+    /**
+     * Exactly the hosts that the last rolling update has reached in each way. Empty values are not checked.
+     *
+     * @param failed also those that it has left alone
+     * @param patched those that have a bad patch
+     */
+    public record OfUpdate(Optional<Set<NodeId>> done, Optional<Set<NodeId>> failed, Optional<Set<NodeId>> patched) {
+        static final OfUpdate ANY = new OfUpdate(Optional.empty(), Optional.empty(), Optional.empty());
+    }
+
     /**
      * Expectations for one VM. Empty values are not checked.
      *
@@ -52,6 +68,6 @@ public record Expectations(
             List.of("joining", "up", "paused", "isolated", "quarantined", "down");
 
     /** No expectations. */
-    public static final Expectations NONE =
-            new Expectations(Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(), List.of());
+    public static final Expectations NONE = new Expectations(
+            Map.of(), Map.of(), Optional.empty(), Map.of(), List.of(), List.of(), OfUpdate.ANY, Map.of(), Map.of());
 }

@@ -129,11 +129,18 @@ final class MaintenanceNight {
         if (act.failsOn().contains(step.node())) {
             after(updateNanos, () -> exit.accept(1));
         } else if (step.task() == MaintenanceTask.REBOOT_COMMAND || act.reboots() == Reboots.ALWAYS) {
+            if (step.task() == MaintenanceTask.COMMAND) {
+                cluster.world().patches().install(step.node(), true);
+            }
             cluster.disturb();
             cluster.rebootAsPlanned(step.node());
             exit.accept(0);
         } else {
-            after(updateNanos, () -> exit.accept(act.reboots() == Reboots.ON_REQUEST ? 3010 : 0));
+            boolean needsReboot = act.reboots() == Reboots.ON_REQUEST;
+            after(updateNanos, () -> {
+                cluster.world().patches().install(step.node(), needsReboot);
+                exit.accept(needsReboot ? 3010 : 0);
+            });
         }
     }
 

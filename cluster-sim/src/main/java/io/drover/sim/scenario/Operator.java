@@ -27,6 +27,7 @@ import io.drover.sim.world.FileAdministration;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDefinitions;
+import io.drover.sim.world.SimWindowsCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -110,6 +111,11 @@ final class Operator {
                 .filter(node -> node.mode() == NodeMode.PAUSED && !node.actor().equals(Operation.SELF))
                 .filter(node -> cluster.manualPauses().contains(node.id()) || !isInItsTurn(node.id(), view))
                 .forEach(node -> acts.add(new Act.Resume(node.id(), FailbackMode.NONE)));
+        SimWindowsCluster windows = cluster.world().windows();
+        windows.nodes().stream()
+                .filter(node ->
+                        windows.pause(node).filter(pause -> !pause.isByDrover()).isPresent())
+                .forEach(node -> acts.add(new Act.WindowsPause(node, false)));
         cluster.namesakes().ended().forEach(node -> acts.add(new Act.ConfirmDead(node, false)));
         // Only the host that has a VM can say where its definition is.
         boolean areAllHeard = view.nodes().values().stream().allMatch(node -> NodeStates.isHeard(node, view.now()));

@@ -173,6 +173,7 @@ public final class Play {
                 nodes,
                 fenced,
                 view.map(this::workingUnseen).orElse(Set.of())));
+        broken.addAll(ExpectationCheck.ofWorld(scenario.expectations(), cluster.world()));
         for (Violation violation : violations) {
             broken.add("broken promise '" + violation.invariant() + "' at " + Journal.seconds(violation.atNanos())
                     + ": " + violation.text());

@@ -11,6 +11,8 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.settings.Racks;
 import io.drover.model.settings.RuleScope;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestFaults;
@@ -76,9 +78,13 @@ public final class ScenarioReader {
         nodes();
         List<Section> vms = root.sections("vms");
         List<Section> entries = root.sections("timeline");
+        Optional<ClusterPlan.Windows> windows =
+                root.section(WindowsFields.KEY).map(section -> WindowsFields.read(section, nodes.values()));
+        WindowsFields windowsFields = new WindowsFields(windows);
+        windows.ifPresent(this::roleNames);
         vmNames(vms, entries);
         ClusterFields cluster = new ClusterFields(nodes.keySet(), knownVms);
-        List<Scenario.Moment> timeline = new Steps(cluster).read(entries);
+        List<Scenario.Moment> timeline = new Steps(cluster, windowsFields).read(entries);
         Optional<Duration> repairAt = root.optional("repairAt", ScenarioValues.MOMENT);
         if (repairAt.filter(
                         at -> timeline.stream().anyMatch(moment -> moment.at().compareTo(at) >= 0))
@@ -89,7 +95,13 @@ public final class ScenarioReader {
         Scenario scenario = new Scenario(
                 root.optional("name", ValueKind.TEXT, String.valueOf(file.getFileName())),
                 root.optional("seed", ScenarioValues.SEED, 1L),
-                plan(guests, settings(cluster, needsCare(guests, timeline), startsMaintenance(timeline))),
+                plan(
+                        guests,
+                        settings(
+                                cluster,
+                                windows.isPresent() || needsCare(guests, timeline),
+                                startsMaintenance(timeline)),
+                        windows),
                 root.section("faultRates").flatMap(FAULT_RATES::readWhole).orElse(FaultRates.FAIR),
                 faults(cluster.vm, cluster.node),
                 timeline,
@@ -99,11 +111,14 @@ public final class ScenarioReader {
                         ScenarioValues.MOMENT,
                         repairAt.map(Scenario.RECOVERY::plus).orElse(usualEnd(timeline))),
                 root.section("expect")
-                        .map(section -> expectations(section, cluster.vm, cluster.node))
+                        .map(section -> expectations(section, cluster.vm, cluster.node, windowsFields))
                         .orElse(Expectations.NONE));
         if (guests.stream().anyMatch(vm -> vm.replica().isPresent())
                 && !scenario.plan().hasRegistrations()) {
             root.reject("vms", "only Hyper-V has replicas", "registrations: true");
+        }
+        if (windows.isPresent() && !scenario.plan().hasRegistrations()) {
+            root.reject(WindowsFields.KEY, "only Hyper-V hosts form one", "registrations: true");
         }
         root.finish();
         return scenario;
@@ -116,7 +131,8 @@ public final class ScenarioReader {
                 .orElse(USUAL_END);
     }
 
-    private ClusterPlan plan(List<ClusterPlan.Vm> vms, ClusterSettings settings) {
+    private ClusterPlan plan(
+            List<ClusterPlan.Vm> vms, ClusterSettings settings, Optional<ClusterPlan.Windows> windows) {
         List<ClusterPlan.Node> all = new ArrayList<>(nodes.values());
         Optional<Integer> servers = root.optional("servers", ValueKind.integer(1, Math.max(1, all.size())));
         if (all.size() == 2 && servers.isEmpty()) {
@@ -134,7 +150,8 @@ public final class ScenarioReader {
                 root.optional("replaceServersAfter", ScenarioValues.MOMENT),
                 root.optional("atomicSwitchOver", ValueKind.TRUTH, false),
                 root.optional("secondNetwork", ValueKind.TRUTH, false),
-                root.optional("watchdogRenews", ValueKind.TRUTH, true));
+                root.optional("watchdogRenews", ValueKind.TRUTH, true),
+                windows);
     }
 
     private static boolean startsMaintenance(List<Scenario.Moment> timeline) {
@@ -216,6 +233,13 @@ public final class ScenarioReader {
         }
     }
 
+    private void roleNames(ClusterPlan.Windows windows) {
+        windows.roles().stream()
+                .filter(role -> !knownVms.add(role.id()))
+                .forEach(twice ->
+                        root.reject(WindowsFields.KEY, "role '" + twice.id() + "' appears twice", "each name once"));
+    }
+
     /** Finds the names of all VMs first, also of those that the timeline adds, so that anything can refer to them. */
     private void vmNames(List<Section> vms, List<Section> entries) {
         for (Section section : vms) {
@@ -268,7 +292,8 @@ public final class ScenarioReader {
                         faults.add(new Scenario.GuestFault(vm, act, times, Set.copyOf(onlyOn), section.line())));
     }
 
-    private static Expectations expectations(Section section, ValueKind<VmId> vm, ValueKind<NodeId> node) {
+    private static Expectations expectations(
+            Section section, ValueKind<VmId> vm, ValueKind<NodeId> node, WindowsFields windows) {
         Map<VmId, Expectations.OfVm> ofVms = new TreeMap<>();
         section.section("vms").ifPresent(all -> keys(all, vm).forEach((id, of) -> ofVms.put(id, ofVm(of, node))));
         Map<NodeId, String> ofNodes = new TreeMap<>();
@@ -285,13 +310,46 @@ public final class ScenarioReader {
                                 all.optional(key, ScenarioValues.MOMENT).ifPresent(outage -> outages.put(id, outage)));
             }
         });
-        Optional<Set<NodeId>> fenced = section.has("fenced") || section.isList("fenced")
-                ? Optional.of(new TreeSet<>(section.list("fenced", node)))
-                : Optional.empty();
+
         Expectations expectations = new Expectations(
-                ofVms, ofNodes, fenced, outages, section.lists("separate", vm), section.lists("together", vm));
+                ofVms,
+                ofNodes,
+                nodeSet(section, "fenced", node),
+                outages,
+                section.lists("separate", vm),
+                section.lists("together", vm),
+                section.section("update").map(update -> ofUpdate(update, node)).orElse(Expectations.OfUpdate.ANY),
+                states(section, "windowsNodes", windows.node, WindowsNodeState.values()),
+                states(section, "roles", windows.role, RoleState.values()));
         section.finish();
         return expectations;
+    }
+
+    private static Expectations.OfUpdate ofUpdate(Section section, ValueKind<NodeId> node) {
+        Expectations.OfUpdate update = new Expectations.OfUpdate(
+                nodeSet(section, "done", node), nodeSet(section, "failed", node), nodeSet(section, "patched", node));
+        section.finish();
+        return update;
+    }
+
+    /** An empty list expects no node, and a missing one nothing. */
+    private static Optional<Set<NodeId>> nodeSet(Section section, String key, ValueKind<NodeId> node) {
+        return section.has(key) || section.isList(key)
+                ? Optional.of(new TreeSet<>(section.list(key, node)))
+                : Optional.empty();
+    }
+
+    private static <K extends Comparable<K>, S extends Enum<S>> Map<K, S> states(
+            Section parent, String key, ValueKind<K> kind, S[] states) {
+        Map<K, S> found = new TreeMap<>();
+        parent.section(key).ifPresent(section -> {
+            for (String name : section.keys()) {
+                section.named(name, kind)
+                        .ifPresent(id -> section.optional(name, ScenarioValues.constant(states))
+                                .ifPresent(state -> found.put(id, state)));
+            }
+        });
+        return found;
     }
 
     /** Reads a mapping whose keys are names. */

@@ -42,10 +42,14 @@ public final class ScenarioWriter {
         file.put("settings", ClusterFields.settings().written(plan.settings()));
         file.putAll("racks", plan.settings().placement().racks().list(), cluster.rack()::written);
         file.putAll("vms", plan.vms(), cluster.vm()::written);
+        plan.windows().ifPresent(windows -> file.put(WindowsFields.KEY, WindowsFields.written(windows)));
         file.putAll("rules", plan.settings().rules(), cluster.rule("")::written);
         file.put("faultRates", ScenarioReader.FAULT_RATES.written(scenario.faultRates()));
         file.putAll("faults", scenario.faults(), ScenarioWriter::written);
-        file.putAll("timeline", new Steps(cluster).written(scenario.timeline()), entry -> entry);
+        file.putAll(
+                "timeline",
+                new Steps(cluster, new WindowsFields(plan.windows())).written(scenario.timeline()),
+                entry -> entry);
         scenario.repairAt().ifPresent(time -> file.put("repairAt", time));
         if (!scenario.repairAt().map(Scenario.RECOVERY::plus).equals(Optional.of(scenario.until()))) {
             file.put("until", scenario.until());

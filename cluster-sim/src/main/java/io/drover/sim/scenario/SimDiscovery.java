@@ -47,7 +47,7 @@ final class SimDiscovery {
         if (outcome instanceof Adoption.Refused refused) {
             throw new RequestException(refused.error());
         }
-        // No simulated host is in a Windows cluster, so there is no role to take over.
+        // No step asks to take a role over.
         return ((Adoption.Add) outcome).request();
     }
 

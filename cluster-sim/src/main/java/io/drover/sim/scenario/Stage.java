@@ -24,6 +24,7 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.Outsider;
 import io.drover.sim.world.SimDefinitions;
 import io.drover.sim.world.SimDisk;
+import io.drover.sim.world.SimWindowsCluster;
 import io.drover.sim.world.World;
 import java.util.ArrayList;
 import java.util.List;
@@ -80,6 +81,10 @@ public final class Stage {
             new MaintenanceDesk(cluster).start(start);
         } else if (act instanceof Act.UpdateTimes times) {
             cluster.updates().setTimes(times.update(), times.reboot());
+        } else if (act instanceof Act.BadPatch patch) {
+            world.patches().publish(patch.effect());
+        } else if (act instanceof Act.InWindows inWindows) {
+            performInWindows(inWindows);
         } else if (act instanceof Act.CancelMaintenance) {
             new MaintenanceDesk(cluster).cancel();
         } else if (act instanceof Act.Outside outside) {
@@ -167,6 +172,25 @@ public final class Stage {
             outsider.rename(act.vm());
         } else if (act instanceof Act.NameAlike) {
             outsider.bystanders().addNamesake(act.vm());
+        }
+    }
+
+    private void performInWindows(Act.InWindows act) {
+        SimWindowsCluster windows = world.windows();
+        if (act instanceof Act.ClusterService service) {
+            windows.service(service.node(), service.isUp());
+        } else if (act instanceof Act.WindowsPause pause && pause.isPaused()) {
+            windows.pauseByHand(pause.node());
+        } else if (act instanceof Act.WindowsPause pause) {
+            windows.resumeByHand(pause.node());
+        } else if (act instanceof Act.WindowsWitness witness) {
+            windows.witness(witness.isUp());
+        } else if (act instanceof Act.StorageRepair repair) {
+            windows.repair(repair.length().toNanos());
+        } else if (act instanceof Act.RoleFault fault) {
+            windows.roles().fail(fault.vm(), fault.isFailed());
+        } else if (act instanceof Act.SharedVolume volume) {
+            windows.volume(volume.state());
         }
     }
 
@@ -397,6 +421,8 @@ public final class Stage {
         cluster.namesakes().endAll();
         world.faultRates(FaultRates.FAIR);
         world.faults().clear();
+        world.patches().remove();
+        world.windows().mend();
         world.network().heal();
         world.ensemble().run(true);
         world.ensemble().writes().makeReadable();

@@ -12,6 +12,8 @@ import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.StoragePlan;
+import io.drover.model.windows.VolumeState;
+import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.Baseboard;
 import io.drover.sim.world.FileAdministration;
 import io.drover.sim.world.FileFaults;
@@ -47,7 +49,7 @@ final class Steps {
 
     private record Step(Field<? extends Act> field, Predicate<Act> writes) {}
 
-    Steps(ClusterFields cluster) {
+    Steps(ClusterFields cluster, WindowsFields windows) {
         this.cluster = cluster;
         this.node = Field.required("node", cluster.node);
         this.vm = Field.required("vm", cluster.vm);
@@ -55,6 +57,7 @@ final class Steps {
         faultsOfHosts();
         otherFaults();
         actsOfOthers();
+        actsInWindows(windows);
         commandsAboutNodes();
         commandsAboutVms();
         commandsAboutTheCluster();
@@ -179,6 +182,25 @@ final class Steps {
         add("assignDevice", Act.AssignDevice.class, vm);
     }
 
+    private void actsInWindows(WindowsFields windows) {
+        Field<NodeId> member = Field.required("node", windows.node);
+        add(windows, "clusterService", Act.ClusterService.class, member, UP);
+        add(windows, "windowsPause", Act.WindowsPause.class, member, Field.required("paused", ValueKind.TRUTH));
+        add(windows, "windowsWitness", Act.WindowsWitness.class, UP);
+        add(windows, "storageRepair", Act.StorageRepair.class, time("for"));
+        add(
+                windows,
+                "role",
+                Act.RoleFault.class,
+                Field.required("vm", windows.role),
+                Field.required("failed", ValueKind.TRUTH));
+        add(
+                windows,
+                "volume",
+                Act.SharedVolume.class,
+                Field.required("state", ScenarioValues.constant(VolumeState.values())));
+    }
+
     private void commandsAboutNodes() {
         add(
                 "drain",
@@ -205,6 +227,10 @@ final class Steps {
                 Field.optional("maxFailures", ValueKind.integer(0, Limits.NODES), 0),
                 Field.list("failsOn", cluster.node));
         add("updateTimes", Act.UpdateTimes.class, time("update"), time("reboot"));
+        add(
+                "badPatch",
+                Act.BadPatch.class,
+                Field.required("effect", ScenarioValues.constant(BadPatches.Effect.values())));
         add("cancelMaintenance", Act.CancelMaintenance.class);
         add(
                 "resume",
@@ -330,6 +356,10 @@ final class Steps {
 
     private void add(String name, Class<? extends Act> type, Field<?>... fields) {
         steps.put(name, new Step(Field.record(type, fields), type::isInstance));
+    }
+
+    private void add(WindowsFields windows, String name, Class<? extends Act.InWindows> type, Field<?>... fields) {
+        steps.put(name, new Step(windows.needingCluster(Field.record(type, fields)), type::isInstance));
     }
 
     private void addFreeze(String name, Machine.Step before) {

@@ -36,6 +36,7 @@ import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimHypervisor;
+import io.drover.sim.world.SimWindowsCluster;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -255,7 +256,7 @@ final class AgentGuests implements Guests, GuestMoves {
         }
     }
 
-    /** A host that describes its VMs. It is in no Windows cluster. */
+    /** A host that describes its VMs.  */
     private final class Managed implements Management {
         @Override
         public CompletionStage<Survey> survey() {
@@ -325,12 +326,14 @@ final class AgentGuests implements Guests, GuestMoves {
 
         @Override
         public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
-            return CompletableFuture.completedStage(Optional.empty());
+            SimWindowsCluster windows = cluster.world().windows();
+            return CompletableFuture.completedStage(
+                    Optional.of(machine.id()).filter(windows::contains).map(windows::seenBy));
         }
 
         @Override
         public CompletionStage<Void> obey(WindowsOrder order) {
-            return CompletableFuture.failedStage(new IllegalStateException(machine.id() + " is in no Windows cluster"));
+            return call(done -> cluster.world().windows().obey(machine.id(), program, order, done));
         }
     }
 

@@ -1,6 +1,7 @@
 package io.drover.sim.shell;
 
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DiskSpec;
@@ -40,7 +41,34 @@ public record ClusterPlan(
         Optional<Duration> replaceAfter,
         boolean isAtomic,
         boolean hasSecondNetwork,
-        boolean guardsStandIn) {
+        boolean guardsStandIn,
+        Optional<Windows> windows) {
+    /** Plans a cluster whose hosts are in no Windows cluster. */
+    public ClusterPlan(
+            List<Node> nodes,
+            List<Vm> vms,
+            ClusterSettings settings,
+            int servers,
+            int driftPpm,
+            boolean hasRegistrations,
+            Optional<Duration> replaceAfter,
+            boolean isAtomic,
+            boolean hasSecondNetwork,
+            boolean guardsStandIn) {
+        this(
+                nodes,
+                vms,
+                settings,
+                servers,
+                driftPpm,
+                hasRegistrations,
+                replaceAfter,
+                isAtomic,
+                hasSecondNetwork,
+                guardsStandIn,
+                Optional.empty());
+    }
+
     /** Plans a cluster with one network, whose servers are fixed and whose hosts hand over as QEMU does. */
     public ClusterPlan(
             List<Node> nodes,
@@ -135,6 +163,27 @@ public record ClusterPlan(
      * @param hasSamePath whether both hosts use the same folder name
      */
     public record Replica(NodeId host, StartAction startAction, boolean hasSamePath) {}
+
+    /**
+     * A Windows failover cluster on some of the hosts.
+     *
+     * @param hasWitness whether a file share or disk witness votes in it
+     * @param storageRepair how long no node can be paused after one has returned
+     */
+    public record Windows(List<NodeId> nodes, boolean hasWitness, Duration storageRepair, List<Role> roles) {
+        public Windows {
+            nodes = List.copyOf(nodes);
+            roles = List.copyOf(roles);
+        }
+    }
+
+    /**
+     * A VM that the Windows cluster manages, and that runs from the start.
+     *
+     * @param memory bytes
+     * @param isMonitored whether it is in Drover, as monitor only
+     */
+    public record Role(VmId id, NodeId owner, long memory, boolean isMonitored) {}
 
     public ClusterPlan {
         nodes = List.copyOf(nodes);

@@ -47,17 +47,24 @@ final class HostShutdown {
         Optional<SimAgent> agent = cluster.agent(machine.id())
                 .filter(found -> found.machine().agent().isResponsive());
         boolean isLate = cluster.world().kernel().now() - begunAt > DRAIN_TIMEOUT_NANOS;
-        if (isLate || agent.isEmpty()) {
+        if (!isLate && agent.isEmpty() && awaitsRoles()) {
+            cluster.world().kernel().after(SECOND, this::poll);
+            return;
+        } else if (isLate || agent.isEmpty()) {
             off(isLate ? "it has waited long enough" : "no agent asks it to wait");
             return;
         }
         Node node = agent.get().node();
         var unused = node.hostLeaves(true).thenAccept(left -> {
-            if (!isStopping && left.vms().isEmpty() && left.isNoted()) {
+            if (!isStopping && left.vms().isEmpty() && left.isNoted() && !awaitsRoles()) {
                 stop(node);
             }
         });
         cluster.world().kernel().after(SECOND, this::poll);
+    }
+
+    private boolean awaitsRoles() {
+        return cluster.world().windows().delaysShutdown(machine.id());
     }
 
     private void stop(Node node) {

@@ -99,7 +99,11 @@ public final class HostUpdates {
             running.remove(command);
             cluster.disturb();
             if (command.equals(current(host))) {
-                onExit.accept(timesOut ? -1 : exitCode(host));
+                int code = timesOut ? -1 : exitCode(host);
+                if (code == 0 || code == 3010) {
+                    cluster.world().patches().install(host, code != 0);
+                }
+                onExit.accept(code);
             }
         });
     }

@@ -21,6 +21,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.node.lease.LeaseKeeper;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimWindowsCluster;
 import java.time.Duration;
 import java.time.temporal.ChronoUnit;
 import java.util.List;
@@ -38,6 +39,7 @@ final class IdleSkipper {
     private static final long SHORTEST = 2_000 * MILLI;
     private static final long LONGEST = 6 * 3_600_000 * MILLI;
     private static final long FIRST = 16_000 * MILLI;
+    private static final long WINDOWS_REPORTED = 15_000 * MILLI;
 
     /** The tasks that a skip has made late keep the agents busy for so long, which is no sign of anything new. */
     private static final long CATCHING_UP = 3_000 * MILLI;
@@ -98,6 +100,7 @@ final class IdleSkipper {
 
     private boolean isQuiet() {
         return cluster.world().ensemble().isSettled()
+                && isWindowsReported()
                 && cluster.agents().stream()
                                 .filter(agent -> agent.node().seat().epoch().isPresent())
                                 .count()
@@ -106,6 +109,13 @@ final class IdleSkipper {
                 && cluster.world().ensemble().truth(RecordKind.VMS).stream()
                         .allMatch(vm ->
                                 isAsItShouldBe(vm) && cluster.staleHostOf(vm).isEmpty());
+    }
+
+    /** Windows acts by itself, and the agents learn of that only at their next polls. */
+    private boolean isWindowsReported() {
+        SimWindowsCluster windows = cluster.world().windows();
+        return windows.nodes().isEmpty()
+                || kernel.now() - Math.max(windows.changedAt(), cluster.disturbedAt()) > WINDOWS_REPORTED;
     }
 
     private boolean isQuiet(Machine machine) {

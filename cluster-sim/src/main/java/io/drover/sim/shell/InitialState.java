@@ -12,6 +12,7 @@ import io.drover.model.node.VoterSet;
 import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.ProtectedGuests;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.Disk;
@@ -58,6 +59,7 @@ final class InitialState {
                 .vms()
                 .forEach(vm -> seed(
                         vm.replica().map(replica -> replicated(vm, replica)).orElse(vm)));
+        cluster.plan().windows().ifPresent(this::seed);
         // As if the agents had held their leases until just now.
         for (Machine machine : world.machines()) {
             long now = machine.clock().read();
@@ -70,6 +72,29 @@ final class InitialState {
                             ends,
                             ends + cluster.terms().keepPaused().toNanos() + pause));
         }
+    }
+
+    private void seed(ClusterPlan.Windows windows) {
+        world.windows()
+                .form(
+                        windows.nodes(),
+                        windows.hasWitness(),
+                        windows.storageRepair().toNanos());
+        for (ClusterPlan.Role role : windows.roles()) {
+            VmSpec spec = world.windows().roles().add(VmSpec.of(role.id(), role.memory()), role.owner());
+            if (role.isMonitored()) {
+                ClusterPlan.Vm watched =
+                        new ClusterPlan.Vm(spec.withCare(ProtectionLevel.WATCHED), Optional.of(role.owner()), true);
+                seedRunning(VmRecord.added(recorded(watched), DesiredState.RUNNING), role.owner());
+            }
+            cluster.ledger().added(role.id(), true);
+        }
+    }
+
+    private void seedRunning(VmRecord added, NodeId owner) {
+        VmRecord record = added.assignedTo(owner).claimedBy(owner, 1);
+        world.ensemble().seed(RecordKey.of(record.id()), record);
+        world.ensemble().seedAssignment(record, owner);
     }
 
     /** An agent lists a guest before its record relies on the lease. */
@@ -95,10 +120,7 @@ final class InitialState {
         VmRecord record = VmRecord.added(recorded(vm), vm.isRunning() ? DesiredState.RUNNING : DesiredState.OFF);
         Optional<Machine> host = vm.owner().map(cluster::machine).filter(Machine::isPowered);
         if (vm.isRunning() && host.isPresent()) {
-            NodeId owner = host.get().id();
-            record = record.assignedTo(owner).claimedBy(owner, 1);
-            world.ensemble().seed(RecordKey.of(record.id()), record);
-            world.ensemble().seedAssignment(record, owner);
+            seedRunning(record, host.get().id());
             host.get().hypervisor().place(vm.spec());
             list(record.spec(), host.get().disk());
         } else {

@@ -146,7 +146,7 @@ public final class Ledger implements Truth {
         Account account = account(vm);
         if (isExecuting) {
             close(account);
-            if (why == GuestEvent.STARTS) {
+            if (why == GuestEvent.STARTS || why == GuestEvent.STARTED_BY_WINDOWS) {
                 account.restarts += account.hasRun && account.isWanted ? 1 : 0;
             } else if (account.last != null && !account.last.equals(host)) {
                 account.migrations++;

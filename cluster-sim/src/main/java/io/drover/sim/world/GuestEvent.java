@@ -26,6 +26,10 @@ public enum GuestEvent {
     MOVED_HERE_BY_HAND(Source.OUTSIDER, "is moved here by hand"),
     REMOVED_BY_HAND(Source.OUTSIDER, "is removed by hand"),
     ARRIVES_LATE(Source.OUTSIDER, "has arrived by a late call"),
+    STARTED_BY_WINDOWS(Source.OUTSIDER, "is started by Windows"),
+    STOPPED_BY_WINDOWS(Source.OUTSIDER, "is turned off by Windows"),
+    MOVED_AWAY_BY_WINDOWS(Source.OUTSIDER, "is moved away by Windows"),
+    MOVED_HERE_BY_WINDOWS(Source.OUTSIDER, "is moved here by Windows"),
 
     PAUSED(Source.SELF_FENCING, "is paused"),
     PAUSED_BY_GUARD(Source.SELF_FENCING, "is paused by the guard"),
@@ -63,7 +67,7 @@ public enum GuestEvent {
         WORLD,
         /** The hypervisor, without an order. */
         HYPERVISOR,
-        /** A person or a call that no agent knows of. */
+        /** A person, a Windows cluster, or a call that no agent knows of. */
         OUTSIDER,
         /** The agent or the watchdog process, because of the lease. */
         SELF_FENCING,

@@ -448,6 +448,7 @@ public final class Machine {
     }
 
     private void halt() {
+        world.windows().hostChanged(id, isShuttingDown);
         isShuttingDown = false;
         isHalted = true;
         isRebooting = false;
@@ -487,6 +488,8 @@ public final class Machine {
                 bootedAt = Optional.of(clock.instant());
                 page.begin(1 + powerCycles);
                 world.journal().note(id + " has booted");
+                world.patches().activate(id);
+                world.windows().hostChanged(id, false);
                 world.storage().fileServer().welcome(id);
                 world.outsider().bystanders().booted(id);
                 hypervisor.replicas().booted();

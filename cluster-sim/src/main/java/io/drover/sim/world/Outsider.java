@@ -103,7 +103,12 @@ public final class Outsider {
                     dice.between(MOVE_FASTEST, MOVE_SLOWEST),
                     () -> {
                         if (guest.state == before && takes(world.machine(to), host, guest)) {
-                            arrive(world.machine(to).hypervisor(), host, guest);
+                            relocate(
+                                    world.machine(to).hypervisor(),
+                                    host,
+                                    guest,
+                                    GuestEvent.MOVED_AWAY_BY_HAND,
+                                    GuestEvent.MOVED_HERE_BY_HAND);
                         }
                     });
         });
@@ -117,12 +122,15 @@ public final class Outsider {
                 && world.network().links(source.machine.number(), target.number())
                 && target.hypervisor().guest(vm) == null
                 && target.hypervisor().memoryFree() >= guest.spec.memory()
-                && obstacle(vm, target.hypervisor()).isEmpty();
+                && obstacle(vm, target.hypervisor()).isEmpty()
+                && (!world.windows().roles().contains(vm) || world.windows().takesRoles(target.id()))
+                && !(guest.hasMemory() && world.patches().has(target.id(), BadPatches.Effect.NO_MIGRATION));
     }
 
-    private void arrive(SimHypervisor target, SimHypervisor source, Guest guest) {
+    /** Moves a guest in its present state, at once. */
+    void relocate(SimHypervisor target, SimHypervisor source, Guest guest, GuestEvent leaves, GuestEvent arrives) {
         Guest moved = guest.copy();
-        source.remove(guest, GuestEvent.MOVED_AWAY_BY_HAND);
+        source.remove(guest, leaves);
         VmId vm = guest.spec.id();
         target.guests.put(vm, moved);
         world.storage().register(vm, target.self);
@@ -131,7 +139,7 @@ public final class Outsider {
         if (state.isInMemory()) {
             world.storage().open(vm, target.self);
         }
-        target.become(moved, state, GuestEvent.MOVED_HERE_BY_HAND, true);
+        target.become(moved, state, arrives, true);
         awaitPolls();
     }
 
@@ -187,6 +195,8 @@ public final class Outsider {
     List<MobilityLimit> mobilityLimits(VmId vm) {
         if (world.replication().covers(vm)) {
             return List.of(MobilityLimit.LOCAL_FILES);
+        } else if (world.windows().roles().contains(vm)) {
+            return List.of(MobilityLimit.ROLE);
         }
         Device device = devices.get(vm);
         return device == null ? List.of() : List.of(device.kind());

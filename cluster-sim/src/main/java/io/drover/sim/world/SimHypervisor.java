@@ -249,6 +249,9 @@ public final class SimHypervisor {
             // A real agent learns this by a look at the share, which a VM without disks does not name.
             return failure(Kind.STORAGE_AWAY, "the storage of VM '" + vm.id() + "' is away");
         }
+        if ((now == null || !now.hasMemory()) && world.patches().fails(self, BadPatches.Effect.NO_START)) {
+            return failure(Kind.FAILED, "the worker process of VM '" + vm.id() + "' does not start");
+        }
         if (!hasProcessorsFor(vm)) {
             return failure(Kind.REFUSED, self + " has too few processors for VM '" + vm.id() + "'");
         }
@@ -450,8 +453,12 @@ public final class SimHypervisor {
             guest.busyWith = "";
             boolean isRegistered = world.hasRegistrations() && (guest.holdsDisks() || guest.state == GuestState.OFF);
             if (isRegistered) {
+                // Windows remembers that a role is offline.
+                boolean staysOffline =
+                        guest.isShutDown && world.windows().roles().contains(guest.spec.id());
                 registrations.dies(guest);
                 become(guest, GuestState.OFF, GuestEvent.LOSES_HOST);
+                guest.isShutDown = staysOffline;
             } else if (guest.state != GuestState.SAVED) {
                 remove(guest, GuestEvent.LOSES_HOST);
             }

@@ -69,7 +69,8 @@ final class SimMigration {
             tell(() -> listener.foundNoSlot(full.get(), ""));
             return;
         }
-        isFailing = source.world.faults().isDue(guest.spec.id(), GuestFaults.Act.MIGRATE, source.machine.id());
+        isFailing = source.world.faults().isDue(guest.spec.id(), GuestFaults.Act.MIGRATE, source.machine.id())
+                || source.world.patches().fails(target.id(), BadPatches.Effect.NO_MIGRATION);
         shared = source.world
                 .links()
                 .begin(

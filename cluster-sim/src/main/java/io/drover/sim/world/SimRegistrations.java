@@ -56,7 +56,9 @@ public final class SimRegistrations {
 
     /** Returns whether a VM has a definition on the file server. */
     public boolean isOnShare(VmSpec vm) {
-        return host.world.hasRegistrations() && !host.world.replication().covers(vm.id());
+        return host.world.hasRegistrations()
+                && !host.world.replication().covers(vm.id())
+                && !host.world.windows().roles().contains(vm.id());
     }
 
     private HypervFiles files() {

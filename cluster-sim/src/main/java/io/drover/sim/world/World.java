@@ -32,6 +32,8 @@ public final class World {
     private final Truth truth;
     private final Outsider outsider;
     private final SimReplication replication;
+    private final SimWindowsCluster windows;
+    private final BadPatches patches = new BadPatches(this);
     private SharedLinks links;
     private boolean isFair = true;
     private boolean hasRegistrations;
@@ -61,6 +63,7 @@ public final class World {
         this.truth = truth;
         this.outsider = new Outsider(this, dice.of("outsider"));
         this.replication = new SimReplication(this, dice.of("replication"));
+        this.windows = new SimWindowsCluster(this, dice.of("windows"));
         Dice clockDice = dice.of("clocks");
         sizes.forEach((id, size) -> {
             int ppm = (int) clockDice.between(-clocks.driftPpm(), clocks.driftPpm());
@@ -130,6 +133,14 @@ public final class World {
 
     public SimReplication replication() {
         return replication;
+    }
+
+    public SimWindowsCluster windows() {
+        return windows;
+    }
+
+    public BadPatches patches() {
+        return patches;
     }
 
     public Outsider outsider() {

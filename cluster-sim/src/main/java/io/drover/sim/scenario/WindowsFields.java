@@ -1,0 +1,93 @@
+package io.drover.sim.scenario;
+
+import io.drover.config.Section;
+import io.drover.config.ValueKind;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.text.SizeText;
+import io.drover.sim.shell.ClusterPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** The keys of a scenario file that are about its Windows cluster. */
+final class WindowsFields {
+    static final String KEY = "windowsCluster";
+
+    private static final long ROLE_MEMORY = SizeText.parse("4GiB");
+    private static final Field<Boolean> WITNESS = Field.optional("witness", ValueKind.TRUTH, true);
+    private static final Field<Duration> REPAIR = Field.optional("storageRepair", ScenarioValues.MOMENT, Duration.ZERO);
+
+    /** Accepts a node of the Windows cluster. */
+    final ValueKind<NodeId> node;
+
+    final ValueKind<VmId> role;
+    private final boolean isPresent;
+
+    WindowsFields(Optional<ClusterPlan.Windows> windows) {
+        this.isPresent = windows.isPresent();
+        this.node = ScenarioValues.node(windows.map(ClusterPlan.Windows::nodes).orElse(List.of()));
+        this.role = ScenarioValues.vm(windows.stream()
+                .flatMap(found -> found.roles().stream())
+                .map(ClusterPlan.Role::id)
+                .toList());
+    }
+
+    /** Returns a field that is an error in a scenario without a Windows cluster. */
+    <T> Field<T> needingCluster(Field<T> field) {
+        return new Field<>(
+                section -> {
+                    if (!isPresent) {
+                        section.reject("there is no Windows cluster", "the key " + KEY + " in the scenario");
+                    }
+                    return field.read(section);
+                },
+                field.writer());
+    }
+
+    /** Reads the cluster, which by default has all of these nodes that are hosts. */
+    static ClusterPlan.Windows read(Section section, Collection<ClusterPlan.Node> all) {
+        Map<NodeId, Long> room = new LinkedHashMap<>();
+        all.stream()
+                .filter(host -> !host.isWitness())
+                .forEach(host -> room.put(host.id(), host.isPowered() ? host.memory() : 0));
+        List<NodeId> named = section.list("nodes", ScenarioValues.node(room.keySet()));
+        List<NodeId> nodes = named.isEmpty()
+                ? List.copyOf(room.keySet())
+                : named.stream().distinct().toList();
+        List<ClusterPlan.Role> roles = new ArrayList<>();
+        for (Section entry : section.sections("roles")) {
+            role(nodes).readWhole(entry).ifPresent(role -> {
+                roles.add(role);
+                if (room.containsKey(role.owner()) && room.merge(role.owner(), -role.memory(), Long::sum) < 0) {
+                    entry.reject("owner", role.owner() + " cannot run the role", "a node with power and enough memory");
+                }
+            });
+        }
+        ClusterPlan.Windows windows =
+                new ClusterPlan.Windows(nodes, WITNESS.read(section), REPAIR.read(section), roles);
+        section.finish();
+        return windows;
+    }
+
+    static Map<String, Object> written(ClusterPlan.Windows windows) {
+        Map<String, Object> out = new LinkedHashMap<>(Map.of("nodes", windows.nodes()));
+        WITNESS.write(windows.hasWitness(), out);
+        REPAIR.write(windows.storageRepair(), out);
+        out.put("roles", windows.roles().stream().map(role(List.of())::written).toList());
+        return out;
+    }
+
+    private static Field<ClusterPlan.Role> role(List<NodeId> nodes) {
+        return Field.record(
+                ClusterPlan.Role.class,
+                Field.required("name", ScenarioValues.NEW_VM),
+                Field.required("owner", ScenarioValues.node(nodes)),
+                Field.optional("memory", ScenarioValues.MEMORY, ROLE_MEMORY),
+                Field.flag("monitored"));
+    }
+}

@@ -1,0 +1,298 @@
+package io.drover.sim.world;
+
+import io.drover.hypervisor.HypervisorException;
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsOrder;
+import io.drover.sim.kernel.Dice;
+import io.drover.sim.kernel.Program;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * The Windows failover cluster of a simulated world: its nodes' states, and the calls that change them. It has no nodes
+ * until it is {@linkplain #form formed}. Times are virtual, in nanoseconds.
+ */
+public final class SimWindowsCluster {
+    private static final long SECOND = 1_000_000_000L;
+
+    private final World world;
+    private final WindowsQuorum quorum;
+    private final WindowsRoles roles;
+    private final Map<NodeId, Pause> pauses = new TreeMap<>();
+    private final Map<NodeId, Long> outSince = new TreeMap<>();
+    private final List<Listener> listeners = new ArrayList<>();
+    private VolumeState volume = VolumeState.ONLINE;
+    private boolean hasWitness;
+    private long repairTime;
+    private long repairEndsAt;
+    private long changedAt;
+
+    /**
+     * A node's pause. It outlasts reboots.
+     *
+     * @param isByDrover false if a person has paused the node in Windows
+     */
+    public record Pause(boolean isByDrover, long since, WindowsNodeState state) {
+        Pause in(WindowsNodeState next) {
+            return new Pause(isByDrover, since, next);
+        }
+    }
+
+    /** Notified of an agent's order, just before it takes effect. */
+    public interface Listener {
+        void ordered(NodeId node, WindowsOrder order, boolean isRefused);
+    }
+
+    SimWindowsCluster(World world, Dice dice) {
+        this.world = world;
+        this.quorum = new WindowsQuorum(world);
+        this.roles = new WindowsRoles(world, this, quorum, dice);
+    }
+
+    /**
+     * Creates the cluster.
+     *
+     * @param repairTime how long its storage is repaired whenever a node has returned
+     */
+    public void form(List<NodeId> nodes, boolean hasWitness, long repairTime) {
+        this.hasWitness = hasWitness;
+        this.repairTime = repairTime;
+        nodes.forEach(quorum::add);
+        quorum.witness(hasWitness);
+        var unused = world.kernel().every(0, SECOND, this::advance);
+    }
+
+    public List<NodeId> nodes() {
+        return quorum.nodes();
+    }
+
+    public boolean contains(NodeId node) {
+        return nodes().contains(node);
+    }
+
+    public WindowsRoles roles() {
+        return roles;
+    }
+
+    public void listen(Listener listener) {
+        listeners.add(listener);
+    }
+
+    /** Returns a node's state as the members see it. */
+    public WindowsNodeState state(NodeId node) {
+        if (!quorum.isMember(node)) {
+            return quorum.isJoining(node) ? WindowsNodeState.JOINING : WindowsNodeState.DOWN;
+        }
+        return pause(node).map(Pause::state).orElse(WindowsNodeState.UP);
+    }
+
+    public Optional<Pause> pause(NodeId node) {
+        return Optional.ofNullable(pauses.get(node));
+    }
+
+    /** Returns since when a node has been out; empty if it is a member. */
+    public Optional<Long> outSince(NodeId node) {
+        return Optional.ofNullable(outSince.get(node));
+    }
+
+    /** Returns whether the cluster answers on a node. */
+    public boolean answersOn(NodeId node) {
+        return quorum.isActive(node);
+    }
+
+    /** Returns whether Windows would move a role to a node. */
+    public boolean takesRoles(NodeId node) {
+        return quorum.isActive(node)
+                && !pauses.containsKey(node)
+                && !world.machine(node).isShuttingDown();
+    }
+
+    /** Windows also drains a node whose host shuts down. */
+    boolean isEmptying(NodeId node) {
+        return state(node) == WindowsNodeState.DRAINING || world.machine(node).isShuttingDown();
+    }
+
+    /** Returns whether a host's shutdown has to wait for roles that can still leave. */
+    public boolean delaysShutdown(NodeId node) {
+        return quorum.isActive(node) && roles.canDrain(node);
+    }
+
+    /** Returns when the latest storage repair ends or has ended. */
+    public long repairEndsAt() {
+        return repairEndsAt;
+    }
+
+    /** Returns the state of the volume that {@link #volume(VolumeState)} changes. */
+    public VolumeState volume() {
+        return volume;
+    }
+
+    /** Returns when a node or role was last changing. */
+    public long changedAt() {
+        return changedAt;
+    }
+
+    /** Returns what a node's agent reads. */
+    public WindowsCluster seenBy(NodeId self) {
+        if (!answersOn(self)) {
+            return WindowsCluster.unknown(computer(self), "the cluster service is not running");
+        }
+        return WindowsCluster.seenBy(
+                computer(self),
+                "WINDOWS",
+                nodes().stream()
+                        .map(node -> new WindowsCluster.Node(computer(node), state(node)))
+                        .toList(),
+                roles.all().stream().map(vm -> described(vm, self)).toList(),
+                List.of(
+                        new WindowsCluster.Volume("Volume1", VolumeState.ONLINE),
+                        new WindowsCluster.Volume("Volume2", volume)));
+    }
+
+    /** The group is named as Virtual Machine Manager does it, so that nothing can take it for the VM's name. */
+    private WindowsCluster.Role described(VmId vm, NodeId self) {
+        String group = "SCVMM " + vm + " Resources";
+        NodeId owner = roles.owner(vm);
+        String name = owner.equals(self) ? world.outsider().nameOf(vm).value() : group;
+        return new WindowsCluster.Role(name, group, computer(owner), roles.state(vm));
+    }
+
+    private static String computer(NodeId node) {
+        return node.value().toUpperCase(Locale.ROOT);
+    }
+
+    /** Carries out an agent's order. The call can fail or hang like any other on its host. */
+    public void obey(NodeId node, Program caller, WindowsOrder order, SimHypervisor.Done done) {
+        HypervisorCalls calls = world.machine(node).hypervisor().calls();
+        calls.call(caller, calls.quickTime(), done, () -> {
+            if (!answersOn(node)) {
+                return SimHypervisor.failure(
+                        HypervisorException.Kind.UNREACHABLE, "the cluster service is not running");
+            }
+            boolean isRefused = order.failback().isEmpty() && refusesPause(node);
+            listeners.forEach(listener -> listener.ordered(node, order, isRefused));
+            if (isRefused) {
+                return SimHypervisor.failure(HypervisorException.Kind.FAILED, "a clustered space is degraded");
+            }
+            order.failback()
+                    .ifPresentOrElse(mode -> resume(node, mode == FailbackMode.IMMEDIATE), () -> drain(node, true));
+            return Optional.empty();
+        });
+    }
+
+    /** Pauses and drains a node as a person does, unless Windows refuses. */
+    public void pauseByHand(NodeId node) {
+        if (answersOn(node) && !refusesPause(node)) {
+            drain(node, false);
+        }
+    }
+
+    /** Resumes a node with failback as a person does, whoever has paused it. */
+    public void resumeByHand(NodeId node) {
+        if (answersOn(node)) {
+            resume(node, true);
+        }
+    }
+
+    private boolean refusesPause(NodeId node) {
+        return !pauses.containsKey(node) && world.kernel().now() < repairEndsAt;
+    }
+
+    private void drain(NodeId node, boolean isByDrover) {
+        if (state(node) != WindowsNodeState.DRAINING) {
+            Pause fresh = new Pause(isByDrover, world.kernel().now(), WindowsNodeState.PAUSED);
+            pauses.put(node, pause(node).orElse(fresh).in(WindowsNodeState.DRAINING));
+            roles.drainBegins(node);
+            note(node + " is draining");
+        }
+    }
+
+    private void resume(NodeId node, boolean failsBack) {
+        if (pauses.remove(node) != null) {
+            roles.resumed(node, failsBack);
+            note(node + " is resumed" + (failsBack ? ", with failback" : ""));
+        }
+    }
+
+    /** Stops a node's cluster service until it is started again, also after a reboot. */
+    public void service(NodeId node, boolean runs) {
+        quorum.service(node, runs);
+    }
+
+    /** Takes the witness away, or gives it back to a cluster that has one. */
+    public void witness(boolean isUp) {
+        quorum.witness(hasWitness && isUp);
+    }
+
+    /** Sets the state of a Cluster Shared Volume that holds no role's files. */
+    public void volume(VolumeState state) {
+        volume = state;
+    }
+
+    /** Begins a storage repair. No node can be paused while it lasts. */
+    public void repair(long length) {
+        long end = world.kernel().now() + length;
+        if (length > 0 && end > repairEndsAt) {
+            repairEndsAt = end;
+            note("a storage repair begins");
+            world.kernel().plan(end, () -> changedAt = world.kernel().now());
+        }
+    }
+
+    /** Ends every fault, and every repair. Pauses stay. */
+    public void mend() {
+        nodes().forEach(node -> quorum.service(node, true));
+        roles.all().forEach(vm -> roles.fail(vm, false));
+        witness(true);
+        volume = VolumeState.ONLINE;
+        repairTime = 0;
+        repairEndsAt = Math.min(repairEndsAt, world.kernel().now());
+    }
+
+    /** Called when a host's operating system ends, or has started. */
+    void hostChanged(NodeId node, boolean hasShutDown) {
+        if (contains(node)) {
+            changedAt = world.kernel().now();
+            if (hasShutDown) {
+                quorum.leave(node);
+            }
+        }
+    }
+
+    private void advance() {
+        for (NodeId joined : quorum.advance()) {
+            outSince.remove(joined);
+            note(joined + " has joined");
+            repair(repairTime);
+        }
+        for (NodeId node : nodes()) {
+            if (!quorum.isMember(node)
+                    && outSince.putIfAbsent(node, world.kernel().now()) == null) {
+                note(node + " is down");
+            }
+            if (state(node) == WindowsNodeState.DRAINING && !roles.canDrain(node)) {
+                WindowsNodeState end =
+                        roles.on(node).isEmpty() ? WindowsNodeState.DRAINED : WindowsNodeState.DRAIN_FAILED;
+                pauses.computeIfPresent(node, (unused, pause) -> pause.in(end));
+                note(node + ": " + end.text());
+            }
+        }
+        if (roles.advance() || quorum.isChanging()) {
+            changedAt = world.kernel().now();
+        }
+    }
+
+    private void note(String text) {
+        changedAt = world.kernel().now();
+        world.journal().note("Windows: " + text);
+    }
+}

@@ -1,0 +1,148 @@
+package io.drover.sim.world;
+
+import io.drover.model.NodeId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * Decides which nodes take part in a simulated Windows cluster. As with dynamic quorum, only the current members vote.
+ * The witness breaks a tie; without it, the half with the first member wins. Times are in nanoseconds.
+ */
+final class WindowsQuorum {
+    /** How long heartbeats may be missing before a node is removed. */
+    private static final long TOLERANCE = 10_000_000_000L;
+
+    private static final long JOINING = 10_000_000_000L;
+
+    private final World world;
+    private final List<NodeId> nodes = new ArrayList<>();
+    private final Set<NodeId> members = new TreeSet<>();
+    private final Set<NodeId> stopped = new HashSet<>();
+    private final Map<NodeId, Long> missingSince = new HashMap<>();
+    private final Map<NodeId, Long> joiningSince = new HashMap<>();
+
+    /** The members, or the last ones while there is no quorum. */
+    private final TreeSet<NodeId> voters = new TreeSet<>();
+
+    private boolean hasWitness;
+
+    WindowsQuorum(World world) {
+        this.world = world;
+    }
+
+    void add(NodeId node) {
+        nodes.add(node);
+        if (world.machine(node).isUp()) {
+            members.add(node);
+            voters.add(node);
+        }
+    }
+
+    List<NodeId> nodes() {
+        return Collections.unmodifiableList(nodes);
+    }
+
+    void witness(boolean votes) {
+        hasWitness = votes;
+    }
+
+    void service(NodeId node, boolean runs) {
+        if (runs) {
+            stopped.remove(node);
+        } else {
+            stopped.add(node);
+        }
+    }
+
+    /** Returns whether the cluster counts a node as up or paused. It may have failed a moment ago. */
+    boolean isMember(NodeId node) {
+        return members.contains(node);
+    }
+
+    /** Returns whether a node is a member, and works as one. */
+    boolean isActive(NodeId node) {
+        return isMember(node) && runsService(node);
+    }
+
+    boolean isJoining(NodeId node) {
+        return joiningSince.containsKey(node);
+    }
+
+    boolean isChanging() {
+        return !missingSince.isEmpty() || !joiningSince.isEmpty();
+    }
+
+    /** Removes a node that shuts down. It gives up its vote, unless it is the last. */
+    void leave(NodeId node) {
+        if (members.remove(node) && !members.isEmpty()) {
+            voters.remove(node);
+        }
+    }
+
+    /** Removes the nodes that have been missing for long enough, and returns those that have now joined. */
+    List<NodeId> advance() {
+        long now = world.kernel().now();
+        List<NodeId> group = partitionWithQuorum();
+        List<NodeId> joined = new ArrayList<>();
+        missingSince.keySet().removeIf(node -> group.contains(node) || !isMember(node));
+        joiningSince.keySet().retainAll(group);
+        for (NodeId node : nodes) {
+            if (isMember(node) && !group.contains(node)) {
+                if (now - missingSince.computeIfAbsent(node, unused -> now) >= TOLERANCE) {
+                    members.remove(node);
+                }
+            } else if (!isMember(node)
+                    && group.contains(node)
+                    && now - joiningSince.computeIfAbsent(node, unused -> now) >= JOINING) {
+                joiningSince.remove(node);
+                members.add(node);
+                joined.add(node);
+            }
+        }
+        if (!members.isEmpty() && !group.isEmpty() && missingSince.isEmpty()) {
+            voters.clear();
+            voters.addAll(members);
+        }
+        return joined;
+    }
+
+    private List<NodeId> partitionWithQuorum() {
+        List<NodeId> running = nodes.stream().filter(this::runsService).toList();
+        return running.stream()
+                .map(node ->
+                        running.stream().filter(other -> areLinked(node, other)).toList())
+                .filter(this::hasQuorum)
+                .min(Comparator.<List<NodeId>, Boolean>comparing(group -> !isAttached(group.get(0)))
+                        .thenComparing(group -> -group.size()))
+                .orElse(List.of());
+    }
+
+    private boolean hasQuorum(List<NodeId> group) {
+        long twice = 2 * group.stream().filter(voters::contains).count();
+        boolean winsTie = hasWitness ? isAttached(group.get(0)) : voters.isEmpty() || group.contains(voters.first());
+        return twice > voters.size() || (twice == voters.size() && winsTie);
+    }
+
+    private boolean runsService(NodeId node) {
+        return world.machine(node).isAwake()
+                && !stopped.contains(node)
+                && !world.patches().has(node, BadPatches.Effect.NO_CLUSTER_SERVICE);
+    }
+
+    private boolean isAttached(NodeId node) {
+        return world.network().isAttached(world.machine(node).number());
+    }
+
+    boolean areLinked(NodeId one, NodeId other) {
+        return one.equals(other)
+                || world.network()
+                        .links(world.machine(one).number(), world.machine(other).number());
+    }
+}

@@ -1,0 +1,287 @@
+package io.drover.sim.world;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.vm.DefinitionPath;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.VmSpec;
+import io.drover.model.windows.RoleState;
+import io.drover.sim.kernel.Dice;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * The VMs that a simulated Windows cluster starts, live-migrates and fails over. Each is a guest that exactly one host
+ * has registered, and that host is its owner. Times are in nanoseconds.
+ */
+public final class WindowsRoles {
+    private static final long MOVE_FASTEST = 1_000_000_000L;
+    private static final long MOVE_SLOWEST = 8_000_000_000L;
+
+    /** Hyper-V's default limit of simultaneous live migrations. */
+    private static final int SLOTS = 2;
+
+    private final World world;
+    private final SimWindowsCluster cluster;
+    private final WindowsQuorum quorum;
+    private final Dice dice;
+    private final Map<VmId, Role> roles = new TreeMap<>();
+
+    private static final class Role {
+        private final VmId vm;
+
+        /** The nodes on which its current start or move has failed. */
+        private final Set<NodeId> tried = new HashSet<>();
+
+        private Optional<NodeId> drainedFrom = Optional.empty();
+        private Optional<NodeId> returnsTo = Optional.empty();
+        private Optional<NodeId> movesTo = Optional.empty();
+        private boolean isFailed;
+
+        /** Whether it starts on no node. */
+        private boolean isBroken;
+
+        Role(VmId vm) {
+            this.vm = vm;
+        }
+    }
+
+    WindowsRoles(World world, SimWindowsCluster cluster, WindowsQuorum quorum, Dice dice) {
+        this.world = world;
+        this.cluster = cluster;
+        this.quorum = quorum;
+        this.dice = dice;
+    }
+
+    /** Creates a role that runs on a node, and returns its VM as that host has it. */
+    public VmSpec add(VmSpec vm, NodeId owner) {
+        roles.put(vm.id(), new Role(vm.id()));
+        VmSpec spec = vm.withDefinition(
+                new DefinitionPath("C:\\ClusterStorage\\Volume1", SimDefinitions.identifierOf(vm.id()), "").file());
+        hypervisor(owner).place(spec);
+        return spec;
+    }
+
+    public Set<VmId> all() {
+        return Collections.unmodifiableSet(roles.keySet());
+    }
+
+    public boolean contains(VmId vm) {
+        return roles.containsKey(vm);
+    }
+
+    /** Returns the node that has a role. */
+    public NodeId owner(VmId role) {
+        return world.machines().stream()
+                .filter(host -> host.hypervisor().guest(role) != null)
+                .findFirst()
+                .orElseThrow()
+                .id();
+    }
+
+    /** Returns the roles that a node has, in any state. */
+    public List<VmId> on(NodeId node) {
+        return roles.keySet().stream()
+                .filter(vm -> hypervisor(node).guest(vm) != null)
+                .toList();
+    }
+
+    /** Returns a role's state as Windows reports it. */
+    public RoleState state(VmId vm) {
+        Role role = role(vm);
+        if (role.isFailed) {
+            return RoleState.FAILED;
+        } else if (role.movesTo.isPresent() || needsStart(role)) {
+            return quorum.isMember(owner(vm)) ? RoleState.PENDING : RoleState.OFFLINE;
+        }
+        return guest(role).hasMemory() ? RoleState.ONLINE : RoleState.OFFLINE;
+    }
+
+    /** Makes a role crash and fail on every node, or repairs it, so that Windows starts it again. */
+    public void fail(VmId vm, boolean isBroken) {
+        Role role = role(vm);
+        role.isBroken = isBroken;
+        if (isBroken) {
+            hypervisor(owner(vm)).crash(vm);
+        } else {
+            role.isFailed = false;
+            role.tried.clear();
+        }
+    }
+
+    /** Lets the roles that a node's drain has moved away return, or forgets them. */
+    void resumed(NodeId node, boolean failsBack) {
+        for (Role role : roles.values()) {
+            if (role.drainedFrom.equals(Optional.of(node))) {
+                role.returnsTo = role.drainedFrom.filter(unused -> failsBack);
+                role.drainedFrom = Optional.empty();
+            }
+        }
+    }
+
+    /** Lets a new drain try every node again. */
+    void drainBegins(NodeId node) {
+        on(node).stream().map(this::role).filter(role -> !needsStart(role)).forEach(role -> role.tried.clear());
+    }
+
+    /** Returns whether a role of this node is moving, or has a node left to try. */
+    boolean canDrain(NodeId node) {
+        return on(node).stream()
+                .map(this::role)
+                .anyMatch(role -> role.movesTo.isPresent() || target(role).isPresent());
+    }
+
+    /** Takes each role one step further, and returns whether any is changing. */
+    boolean advance() {
+        boolean isChanging = false;
+        for (Role role : roles.values()) {
+            isChanging |= role.movesTo.isPresent() || advance(role);
+        }
+        return isChanging;
+    }
+
+    private boolean advance(Role role) {
+        NodeId owner = owner(role.vm);
+        Guest guest = guest(role);
+        role.isFailed &= !guest.hasMemory();
+        if (!quorum.isMember(owner)) {
+            hypervisor(owner).kill(role.vm, GuestEvent.STOPPED_BY_WINDOWS);
+            return reassign(role);
+        } else if (!quorum.isActive(owner)) {
+            return true;
+        } else if (needsStart(role)) {
+            start(role);
+            return true;
+        }
+        role.returnsTo = role.returnsTo.filter(home -> !home.equals(owner) && takes(home, role));
+        Optional<NodeId> target = cluster.isEmptying(owner) ? target(role) : role.returnsTo;
+        target.ifPresent(node -> move(role, node));
+        return target.isPresent();
+    }
+
+    /** A role that somebody has turned off or saved stays offline. */
+    private boolean needsStart(Role role) {
+        Guest guest = guest(role);
+        return !role.isFailed && guest.state == GuestState.OFF && !guest.isShutDown;
+    }
+
+    /** Tries the owner, and otherwise hands the role to the next node. It fails when none is left. */
+    private void start(Role role) {
+        SimHypervisor host = hypervisor(owner(role.vm));
+        Guest guest = guest(role);
+        if (cluster.state(host.self).isPaused() && reassign(role)) {
+            return;
+        }
+        boolean hasStarted = !role.isBroken
+                && host.memoryFree() >= guest.spec.memory()
+                && !world.faults().isDue(role.vm, GuestFaults.Act.START, host.self)
+                && host.execute(guest.spec, guest, GuestEvent.STARTED_BY_WINDOWS, true)
+                        .isEmpty();
+        if (hasStarted) {
+            role.tried.clear();
+            return;
+        }
+        role.tried.add(host.self);
+        if (!reassign(role)) {
+            world.journal().note("Windows: the role " + role.vm + " has failed");
+            role.isFailed = true;
+            role.tried.clear();
+        }
+    }
+
+    /** Gives a role that is not running to another node. Returns false if none takes it. */
+    private boolean reassign(Role role) {
+        Optional<NodeId> target = target(role);
+        target.ifPresent(node -> transfer(role, node));
+        return target.isPresent();
+    }
+
+    private Optional<NodeId> target(Role role) {
+        NodeId owner = owner(role.vm);
+        return quorum.nodes().stream()
+                .filter(node -> !node.equals(owner) && !role.tried.contains(node) && takes(node, role))
+                .max(Comparator.comparingLong(this::room));
+    }
+
+    private boolean takes(NodeId node, Role role) {
+        return cluster.takesRoles(node) && room(node) >= guest(role).spec.memory();
+    }
+
+    private long room(NodeId node) {
+        return hypervisor(node).memoryFree()
+                - roles.values().stream()
+                        .filter(role -> role.movesTo.equals(Optional.of(node)))
+                        .mapToLong(role -> guest(role).spec.memory())
+                        .sum();
+    }
+
+    private void move(Role role, NodeId target) {
+        NodeId source = owner(role.vm);
+        long moving =
+                on(source).stream().filter(vm -> role(vm).movesTo.isPresent()).count();
+        if (moving >= SLOTS) {
+            return;
+        }
+        long time = Math.max(world.faults().migrationTime(role.vm), dice.between(MOVE_FASTEST, MOVE_SLOWEST));
+        if (moving + 1 == SLOTS) {
+            hypervisor(source).transfers().takeSlots(time);
+        }
+        role.movesTo = Optional.of(target);
+        role.returnsTo = Optional.empty();
+        world.kernel().after(time, () -> endMove(role, source, target));
+    }
+
+    private void endMove(Role role, NodeId source, NodeId target) {
+        role.movesTo = Optional.empty();
+        if (!owner(role.vm).equals(source) || !quorum.isActive(source)) {
+            return;
+        }
+        boolean isLive = guest(role).hasMemory();
+        boolean arrives = takes(target, role)
+                && quorum.areLinked(source, target)
+                && !(isLive && world.patches().fails(target, BadPatches.Effect.NO_MIGRATION))
+                && !(isLive && world.faults().isDue(role.vm, GuestFaults.Act.MIGRATE, source));
+        if (arrives) {
+            role.tried.clear();
+            if (cluster.state(source).isPaused()) {
+                role.drainedFrom = Optional.of(source);
+            }
+            transfer(role, target);
+        } else {
+            world.journal().note("Windows: the role " + role.vm + " fails to move to " + target);
+            role.tried.add(target);
+        }
+    }
+
+    private void transfer(Role role, NodeId target) {
+        Guest guest = guest(role);
+        boolean isShutDown = guest.isShutDown;
+        world.outsider()
+                .relocate(
+                        hypervisor(target),
+                        hypervisor(owner(role.vm)),
+                        guest,
+                        GuestEvent.MOVED_AWAY_BY_WINDOWS,
+                        GuestEvent.MOVED_HERE_BY_WINDOWS);
+        guest(role).isShutDown = isShutDown;
+    }
+
+    private Role role(VmId vm) {
+        return Objects.requireNonNull(roles.get(vm));
+    }
+
+    private Guest guest(Role role) {
+        return Objects.requireNonNull(hypervisor(owner(role.vm)).guest(role.vm));
+    }
+
+    private SimHypervisor hypervisor(NodeId node) {
+        return world.machine(node).hypervisor();
+    }
+}
