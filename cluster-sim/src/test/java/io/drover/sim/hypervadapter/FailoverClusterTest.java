@@ -6,6 +6,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.drover.model.OperationId;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.node.HostAspect;
+import io.drover.model.node.HostFinding;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.MobilityLimit;
@@ -21,6 +24,8 @@ import io.drover.sim.hyperv.host.EmulatedCluster;
 import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Touches;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import java.io.IOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +85,7 @@ class FailoverClusterTest extends EstateFixture {
                 .containsExactly(new WindowsCluster.Volume("C:\\ClusterStorage\\Volume1", VolumeState.ONLINE));
         assertThat(smokeTest())
                 .containsEntry("a Windows failover cluster", "2 nodes, 1 roles, 1 volumes")
+                .containsEntry("the states in that cluster", "nodes {UP=2}, roles {ONLINE=1}, volumes {ONLINE=1}")
                 .containsEntry("the marks of clustered VMs", "1 VMs");
     }
 
@@ -142,6 +148,109 @@ class FailoverClusterTest extends EstateFixture {
 
         awaitState(WindowsNodeState.DRAIN_FAILED);
         assertThat(poll().isEmptied()).isFalse();
+    }
+
+    @Test
+    void aPauseIsRefusedDuringAStorageRepairExceptOnANodeThatIsDrainedAlready() {
+        role(RolePolicy.USUAL);
+        cluster().setWitness(true);
+        cluster().storage().setRepairTime(Duration.ofDays(1));
+        management(site.one).obey(DRAIN);
+        awaitState(WindowsNodeState.DRAINED);
+
+        cluster().setServiceStopped(hv1, true);
+        cluster().setServiceStopped(hv1, false);
+
+        management(site.one).obey(DRAIN);
+        assertThatThrownBy(() -> management(site.two).obey(DRAIN)).hasMessageContaining("degraded");
+        assertThat(poll().stateOf("hv2")).isEqualTo(WindowsNodeState.UP);
+    }
+
+    @Test
+    void aNodeThatAPersonHasOnlyPausedIsStillDrained() {
+        role(RolePolicy.USUAL);
+        cluster().pause(hv1, false);
+
+        management(site.one).obey(DRAIN);
+
+        awaitState(WindowsNodeState.DRAINED);
+    }
+
+    @Test
+    void theOtherNodeReportsADeadNodeWithItsRoles() {
+        role(RolePolicy.USUAL);
+        cluster().setWitness(true);
+        cluster().setResiliency(Duration.ofDays(1));
+
+        site.hosts.powerOff("HV1");
+
+        WindowsCluster seen = management(site.two).windowsCluster().orElseThrow();
+        assertThat(seen.stateOf("hv1")).isEqualTo(WindowsNodeState.DOWN);
+        assertThat(seen.otherRoles()).extracting(WindowsCluster.Role::group).containsExactly(ROLE);
+        assertThat(smokeTest(Emulated.config(site.hosts, "HV2", folder)))
+                .containsEntry("the roles of all its nodes", "0 of 1 here; by the state of their node: {DOWN=1}");
+    }
+
+    @Test
+    void aQuarantinedNodeIsOutWhateverItsStateSays() {
+        role(RolePolicy.USUAL);
+
+        site.hosts.misbehave("HV2", Misbehaviour.CLUSTER_QUARANTINED, true);
+
+        assertThat(poll().stateOf("hv2").isOut()).isTrue();
+        assertThat(smokeTest().get("the states in that cluster")).startsWith("FAILED");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNodeWithoutItsProviderIsStillANode(boolean isAgentNew) {
+        role(RolePolicy.USUAL);
+
+        (isAgentNew ? hv2 : hv1).misbehaviours().setMissing(Set.of("root/MSCluster"));
+
+        assertThat(management(isAgentNew ? site.two : site.one).windowsCluster())
+                .hasValueSatisfying(seen -> assertThat(seen.trouble()).contains("lists no cluster"));
+        assertThat(surveyed(site.one).traits().mobilityLimits()).containsExactly(MobilityLimit.ROLE);
+    }
+
+    @Test
+    void aHostThatHasNeverAnsweredMayBeANode() throws IOException {
+        site.hosts.powerOff("HV1");
+        assertThat(management(site.one).windowsCluster())
+                .hasValueSatisfying(seen -> assertThat(seen.trouble()).isNotEmpty());
+
+        site.hosts.powerOn("HV1");
+        assertThat(management(site.one).windowsCluster()).isEmpty();
+        site.hosts.powerOff("HV1");
+
+        assertThat(management(site.one).windowsCluster()).isEmpty();
+    }
+
+    @Test
+    void aBadPoolDiskIsAFaultOfNoNodeEvenWhileTheClusterIsSilent() {
+        role(RolePolicy.USUAL);
+        cluster().storage().setPoolDisk(hv1, 2);
+        cluster().storage().setPoolDisk(hv2, 1);
+        assertThat(site.one.inspect(HostAspect.DISKS, Set.of())).isEmpty();
+        assertThat(smokeTest()).containsEntry("the disks in storage pools", "2 of 3 disks");
+
+        cluster().setServiceStopped(hv2, true);
+        hv1.healthRecords().setDiskHealth(2);
+
+        assertThat(site.two.inspect(HostAspect.DISKS, Set.of())).isEmpty();
+        assertThat(site.one.inspect(HostAspect.DISKS, Set.of()))
+                .containsExactly(new HostFinding(HealthLevel.CRITICAL, "disk 0 (Emulated disk) is unhealthy"));
+    }
+
+    @Test
+    void aBadDiskInThePoolOfAStandaloneHostIsItsFault() {
+        site.hosts.misbehave("HV1", Misbehaviour.CLUSTER_FEATURE, true);
+        hv1.healthRecords().setDiskInPool(true);
+        hv1.healthRecords().setDiskHealth(2);
+
+        assertThat(site.one.inspect(HostAspect.DISKS, Set.of()))
+                .extracting(HostFinding::level)
+                .containsExactly(HealthLevel.CRITICAL);
     }
 
     @Test

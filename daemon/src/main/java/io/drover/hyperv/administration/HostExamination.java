@@ -10,6 +10,7 @@ import io.drover.hyperv.calls.HypervProblem;
 import io.drover.hyperv.guests.Connections;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.host.Capacity;
+import io.drover.hyperv.host.ClusterService;
 import io.drover.hyperv.host.MigrationService;
 import io.drover.hyperv.setup.HostView;
 import io.drover.hyperv.wsman.CimException;
@@ -46,9 +47,6 @@ final class HostExamination {
     private static final CimQuery VMS = CimQuery.of(
             CimNamespace.VIRTUALIZATION,
             "SELECT InstanceID,ConfigurationDataRoot,ElementName,Version,VirtualSystemType FROM Msvm_VirtualSystemSettingData");
-
-    private static final CimQuery CLUSTER_SERVICE =
-            CimQuery.of(CimNamespace.CIMV2, "SELECT * FROM Win32_Service WHERE Name = 'ClusSvc'");
 
     private final HostCalls calls;
     private final HypervisorConfig.Hyperv config;
@@ -92,7 +90,7 @@ final class HostExamination {
                 versions(vms),
                 clockAhead(clock),
                 hasCredentialGuard(),
-                !isInDomain && hasClusterService(calls),
+                !isInDomain && new ClusterService(calls).isRunning(),
                 Stream.concat(config.folders().stream(), shares.stream())
                         .distinct()
                         .map(this::trouble)
@@ -140,11 +138,6 @@ final class HostExamination {
         Duration took = Duration.between(asked, clock.instant());
         return told.map(each -> Duration.between(asked.plus(took.dividedBy(2)), each))
                 .orElse(Duration.ZERO);
-    }
-
-    static boolean hasClusterService(HostCalls calls) {
-        return calls.list("the cluster service", CLUSTER_SERVICE).stream()
-                .anyMatch(each -> each.bool("Started").orElse(false));
     }
 
     private Optional<Boolean> hasCredentialGuard() {

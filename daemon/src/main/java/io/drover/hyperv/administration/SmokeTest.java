@@ -12,6 +12,7 @@ import io.drover.hyperv.guests.Definitions;
 import io.drover.hyperv.guests.Endings;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.host.ClusterService;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.hyperv.host.DiskReach;
 import io.drover.hyperv.host.MigrationServiceSettings;
@@ -34,10 +35,7 @@ import io.drover.hypervisor.Mounts;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.DiskSpec;
-import io.drover.model.windows.WindowsCluster;
-import io.drover.model.windows.WindowsRole;
 import java.time.Duration;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -110,7 +108,7 @@ public final class SmokeTest implements AutoCloseable {
     }
 
     /** Signals an unusable response. */
-    private static final class Unexpected extends RuntimeException {
+    static final class Unexpected extends RuntimeException {
         private static final long serialVersionUID = 1;
 
         Unexpected(String text) {
@@ -146,7 +144,7 @@ public final class SmokeTest implements AutoCloseable {
     public void run(boolean changesSettings) {
         ask("A", "Identify", this::identify);
         SYSTEM_CLASSES.forEach(each -> ask("A", each, () -> count(CimNamespace.CIMV2, each)));
-        ask("A", "the cluster service", () -> HostExamination.hasClusterService(calls) ? "runs" : "does not run");
+        ask("A", "the cluster service", () -> new ClusterService(calls).isRunning() ? "runs" : "does not run");
         CLASSES.forEach(each -> ask("C", each, () -> count(CimNamespace.VIRTUALIZATION, each)));
         ask("C", "GetSummaryInformation", () -> new Inventory(calls).systems().size() + " VMs");
         new AdapterReads(adapter).all().forEach((name, read) -> ask("C", name, read::get));
@@ -168,11 +166,7 @@ public final class SmokeTest implements AutoCloseable {
                 "the pool of MAC addresses",
                 () -> count(CimNamespace.VIRTUALIZATION, "Msvm_VirtualSystemManagementServiceSettingData"));
         ask("C", "the guardians of TPMs", this::guardians);
-        ask("C", "a Windows failover cluster", this::windowsCluster);
-        ask(
-                "C",
-                "the marks of clustered VMs",
-                () -> new FailoverCluster(calls).marked().size() + " VMs");
+        new WindowsClusterReads(calls).all().forEach((name, read) -> ask("C", name, read::get));
         fileServers.forEach((name, server) -> ask("C", "the open files of " + name, () -> openFiles(server)));
         ask("G", "GetSystemCompatibilityVectors", this::vectors);
         if (changesSettings) {
@@ -294,22 +288,6 @@ public final class SmokeTest implements AutoCloseable {
             }
         }
         return own.size() + " certificates with a private key, for " + vms.size() + " VMs";
-    }
-
-    private String windowsCluster() {
-        FailoverCluster cluster = new FailoverCluster(calls);
-        Optional<WindowsCluster> found = cluster.poll(Map.of());
-        if (found.isEmpty()) {
-            return "none";
-        }
-        Collection<Optional<WindowsRole>> roles = cluster.roles().values();
-        if (!found.get().trouble().isEmpty() || roles.contains(Optional.empty())) {
-            throw new Unexpected("it does not say which VMs are its roles, so their own marks count. "
-                    + found.get().trouble());
-        }
-        roles.stream().flatMap(Optional::stream).findFirst().ifPresent(role -> cluster.owners(role.name()));
-        return found.get().nodes().size() + " nodes, " + roles.size() + " roles, "
-                + found.get().volumes().size() + " volumes";
     }
 
     private String noVm() {

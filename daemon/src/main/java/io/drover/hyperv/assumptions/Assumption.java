@@ -194,6 +194,38 @@ public enum Assumption {
             Coverage.CLUSTER,
             "The shutdown script drains a host before vmms saves its VMs.",
             "A restart interrupts the VMs. Drain the host first."),
+    WINDOWS_MEMBERSHIP(
+            Coverage.SMOKE_TEST,
+            "The cluster service is enabled on every node of a Windows cluster, and on no other host.",
+            "A node counts as a standalone host, and its pool disks as its own; or a standalone host cannot be drained."),
+    WINDOWS_STATES(
+            Coverage.SMOKE_TEST,
+            "Nodes, groups and volumes have the documented states. StatusInformation shows an isolated or quarantined node, and FaultState is a set of flags.",
+            "A state is shown as unknown, and a rolling update waits for such a node."),
+    WINDOWS_GROUPS(
+            Coverage.SMOKE_TEST,
+            "Any node lists all groups with their OwnerNode and State, also those of a node that is down.",
+            "Nobody reports the roles of a dead node."),
+    WINDOWS_POOL_DISKS(
+            Coverage.SMOKE_TEST,
+            "MSFT_PhysicalDisk lists the whole pool on each node, with the CannotPoolReason \"In a Pool\", and no other failing disk of another node.",
+            "One bad disk becomes a hardware fault of every host."),
+    WINDOWS_SERVICE_STOPPED(
+            Coverage.WINDOWS_CLUSTER,
+            "A node whose cluster service is stopped is Down for the other nodes.",
+            "A rolling update may begin a host's turn while another node is out."),
+    WINDOWS_PAUSE_REFUSED(
+            Coverage.WINDOWS_CLUSTER,
+            "The WMI method Pause is refused during a storage repair, as Suspend-ClusterNode is, and may be repeated.",
+            "A rolling update reboots a host too early, and volumes go offline. Have the update command wait for Get-StorageJob."),
+    WINDOWS_PAUSE_KEPT(
+            Coverage.WINDOWS_CLUSTER,
+            "A paused node is still paused after its reboot.",
+            "Windows may move roles to a host before its update has ended."),
+    WINDOWS_FAILBACK(
+            Coverage.WINDOWS_CLUSTER,
+            "Resume with immediate failback brings the drained roles back, also after the node's reboot.",
+            "A rolling update fails its first host, because no role returns to it."),
     REPLICATION_STATE(
             Coverage.REPLICA,
             "Both copies of a replicated VM report their peer, state and last replication time, and the primary its disks.",
@@ -241,6 +273,9 @@ public enum Assumption {
         REQUIRED("yes", "an earlier step failed, or the test was interrupted"),
         OPTIONAL("if the host has the feature", "an earlier step failed, or the host lacks the feature"),
         DOMAIN("no", "needs a domain"),
+        /** The self-test does not run on a node of a Windows cluster. */
+        SMOKE_TEST("no; the smoke test on a cluster node", "needs the smoke test on a node of a Windows cluster"),
+        WINDOWS_CLUSTER("no", "needs a Windows cluster, and a node that may go down"),
         REPLICA("no", "needs a Replica server"),
         CLUSTER("no", "needs a second host and a share");
 

@@ -20,9 +20,11 @@ public final class OptionalFeatures {
 
     private static final Map<String, String> FEATURES = Map.ofEntries(
             entry("MSCluster_ClusterSharedVolume", "the state of Cluster Shared Volumes"),
+            entry("MSCluster_Node.StatusInformation", "detecting an isolated or quarantined Windows node"),
             entry("MSFT_HgsGuardian", "checking TPM guardians"),
             entry("MSFT_NetAdapter", "link monitoring"),
             entry("MSFT_PhysicalDisk", "disk health monitoring"),
+            entry("MSFT_PhysicalDisk.CannotPoolReason", "telling the disks of a storage pool from the host's own"),
             entry("MSFT_PhysicalDisk.DeviceId", "the number of a failing disk"),
             entry("MSFT_PhysicalDisk.FriendlyName", "the name of a failing disk"),
             entry("Msvm_ComputerSystem.HealthState", "VM health monitoring"),

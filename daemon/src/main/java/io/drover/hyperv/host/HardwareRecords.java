@@ -27,8 +27,6 @@ public final class HardwareRecords {
     private static final int MANY = 10;
 
     private static final String WHEA = "Microsoft-Windows-WHEA-Logger";
-    private static final int DISK_WARNS = 1;
-    private static final int DISK_IS_UNHEALTHY = 2;
 
     /**
      * A kind of event.
@@ -80,24 +78,7 @@ public final class HardwareRecords {
 
     public List<HostFinding> disks() {
         List<HostFinding> findings = new ArrayList<>(PartialChecks.orWarning(() -> logged(OF_DISKS)));
-        findings.addAll(PartialChecks.orWarning(this::physicalDisks));
-        return findings;
-    }
-
-    private List<HostFinding> physicalDisks() {
-        List<HostFinding> findings = new ArrayList<>();
-        CimQuery disks =
-                CimQuery.of(CimNamespace.STORAGE, "SELECT DeviceId,FriendlyName,HealthStatus FROM MSFT_PhysicalDisk");
-        for (CimInstance disk : calls.listIfKnown("the disks of the host", disks)) {
-            String name = "disk " + disk.text("DeviceId").orElse("?") + " ("
-                    + disk.text("FriendlyName").orElse("") + ")";
-            int health = disk.uint16("HealthStatus").orElse(0);
-            if (health == DISK_IS_UNHEALTHY) {
-                findings.add(new HostFinding(HealthLevel.CRITICAL, name + " is unhealthy"));
-            } else if (health == DISK_WARNS) {
-                findings.add(new HostFinding(HealthLevel.WARNING, name + " has a warning"));
-            }
-        }
+        findings.addAll(PartialChecks.orWarning(new PhysicalDisks(calls)::findings));
         return findings;
     }
 

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.calls.ErrorCodes;
 import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.AllSettings;
+import io.drover.hyperv.host.ClusterService;
 import io.drover.hyperv.wsman.CimException;
 import io.drover.hyperv.wsman.CimInstance;
 import io.drover.hyperv.wsman.CimInvocation;
@@ -15,8 +16,6 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.vm.Priority;
 import io.drover.model.windows.RoleRemoval;
-import io.drover.model.windows.RoleState;
-import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsOrder;
@@ -37,25 +36,8 @@ public final class FailoverCluster {
             "SELECT Name,OwnerGroup,PrivateProperties FROM MSCluster_Resource WHERE Type = 'Virtual Machine'";
     private static final String GROUPS = "SELECT Name,State,OwnerNode,Priority,AntiAffinityClassNames,AutoFailbackType"
             + " FROM MSCluster_ResourceGroup WHERE GroupType = 111";
-    private static final CimQuery SERVICE =
-            CimQuery.of(CimNamespace.CIMV2, "SELECT StartMode FROM Win32_Service WHERE Name = 'ClusSvc'");
+    private static final String NODES = "SELECT Name,State,NodeDrainStatus,StatusInformation FROM MSCluster_Node";
 
-    // Each list is in the order of the values in WMI.
-    private static final List<WindowsNodeState> NODE_STATES =
-            List.of(WindowsNodeState.UP, WindowsNodeState.DOWN, WindowsNodeState.PAUSED, WindowsNodeState.JOINING);
-    private static final List<WindowsNodeState> DRAIN_STATES = List.of(
-            WindowsNodeState.PAUSED,
-            WindowsNodeState.DRAINING,
-            WindowsNodeState.DRAINED,
-            WindowsNodeState.DRAIN_FAILED);
-    private static final List<RoleState> ROLE_STATES =
-            List.of(RoleState.ONLINE, RoleState.OFFLINE, RoleState.FAILED, RoleState.PARTLY_ONLINE, RoleState.PENDING);
-    private static final List<VolumeState> VOLUME_STATES = List.of(
-            VolumeState.ONLINE,
-            VolumeState.REDIRECTED,
-            VolumeState.NO_ACCESS,
-            VolumeState.UNKNOWN,
-            VolumeState.IN_MAINTENANCE);
     private static final List<Priority> PRIORITIES =
             List.of(Priority.NO_AUTO_START, Priority.LOW, Priority.MEDIUM, Priority.HIGH);
 
@@ -63,12 +45,21 @@ public final class FailoverCluster {
     /** DestroyGroup's other option also deletes the VM. */
     private static final int KEEP_VM = 1;
 
+    /** What the host has last said about being in a cluster. */
+    private enum Membership {
+        UNKNOWN,
+        MEMBER,
+        OUTSIDE
+    }
+
     private final HostCalls calls;
+    private final ClusterService service;
     private volatile String computer = "";
-    private volatile boolean wasMember;
+    private volatile Membership membership = Membership.UNKNOWN;
 
     public FailoverCluster(HostCalls calls) {
         this.calls = calls;
+        this.service = new ClusterService(calls);
     }
 
     /**
@@ -78,75 +69,85 @@ public final class FailoverCluster {
      */
     public Optional<WindowsCluster> poll(Map<String, String> names) {
         try {
-            Optional<WindowsCluster> found =
-                    cluster().map(row -> described(row.text("Name").orElse("?"), names));
-            wasMember = found.isPresent();
-            return found;
+            return cluster().map(row -> described(row.text("Name").orElse("?"), names));
         } catch (HypervisorException | CimException e) {
-            return mayBeMember()
-                    ? Optional.of(WindowsCluster.unknown(computer, String.valueOf(e.getMessage())))
-                    : Optional.empty();
+            // The provider also fails on a host that has the feature and is in no cluster.
+            return askService() == Membership.OUTSIDE
+                    ? Optional.empty()
+                    : Optional.of(WindowsCluster.unknown(computer, String.valueOf(e.getMessage())));
         }
     }
 
-    /** The provider also fails on a host that has the feature and is in no cluster. Its service is disabled then. */
-    private boolean hasService() {
-        return calls.list("the cluster service", SERVICE).stream()
-                .anyMatch(service -> !service.text("StartMode").orElse("").equals("Disabled"));
-    }
-
-    private boolean mayBeMember() {
+    /** Returns what was last known if the host does not answer at all, which its probes report. */
+    private Membership askService() {
         try {
-            wasMember = hasService();
+            membership = service.isEnabled() ? Membership.MEMBER : Membership.OUTSIDE;
         } catch (HypervisorException e) {
-            // The host does not answer at all, which its probes report.
+            return membership;
         }
-        return wasMember;
+        return membership;
     }
 
+    /** A provider that is missing or lists no cluster may be damaged, so the service has to agree once. */
     private Optional<CimInstance> cluster() {
-        return calls.listIfKnown("the Windows cluster", query("SELECT * FROM MSCluster_Cluster")).stream()
-                .findFirst();
+        Optional<CimInstance> found =
+                calls.listIfKnown("the Windows cluster", query("SELECT * FROM MSCluster_Cluster")).stream()
+                        .findFirst();
+        if (found.isPresent()) {
+            membership = Membership.MEMBER;
+        } else if (membership != Membership.OUTSIDE && askService() == Membership.MEMBER) {
+            throw new HypervisorException(
+                    HypervisorException.Kind.UNREACHABLE,
+                    "the cluster service is enabled, but root/MSCluster lists no cluster",
+                    "Run Get-Cluster on the host.");
+        }
+        return found;
     }
 
     private WindowsCluster described(String name, Map<String, String> names) {
-        String own = " AND OwnerNode = " + CimQuery.quoted(self());
-        Map<String, String> vmOfGroup = new HashMap<>();
-        for (CimInstance resource : list(VM_RESOURCES + own)) {
-            guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
-        }
-        List<WindowsCluster.Node> nodes = list("SELECT Name,State,NodeDrainStatus FROM MSCluster_Node").stream()
+        List<WindowsCluster.Node> nodes = list(NODES).stream()
                 .map(node -> new WindowsCluster.Node(name(node), nodeState(node)))
                 .toList();
-        List<WindowsCluster.Role> roles = list(GROUPS).stream()
-                .map(role -> new WindowsCluster.Role(
-                        vmOfGroup.getOrDefault(name(role), name(role)),
-                        name(role),
-                        role.text("OwnerNode").orElse(""),
-                        state(role, "State", ROLE_STATES).orElse(RoleState.UNKNOWN)))
-                .toList();
+        List<WindowsCluster.Role> roles = allRoles(names);
         List<WindowsCluster.Volume> volumes = calls
                 .listOptional(
                         "the Cluster Shared Volumes",
                         query("SELECT Name,FaultState FROM MSCluster_ClusterSharedVolume"))
                 .stream()
-                .map(volume -> new WindowsCluster.Volume(
-                        name(volume), state(volume, "FaultState", VOLUME_STATES).orElse(VolumeState.UNKNOWN)))
+                .map(volume -> new WindowsCluster.Volume(name(volume), ClusterCodes.volume(code(volume, "FaultState"))))
                 .toList();
         return WindowsCluster.seenBy(self(), name, nodes, roles, volumes);
     }
 
-    private static WindowsNodeState nodeState(CimInstance node) {
-        WindowsNodeState state = state(node, "State", NODE_STATES).orElse(WindowsNodeState.UNKNOWN);
-        return state == WindowsNodeState.PAUSED
-                ? state(node, "NodeDrainStatus", DRAIN_STATES).orElse(WindowsNodeState.UNKNOWN)
-                : state;
+    /**
+     * Returns the roles of all nodes, or throws if the cluster does not answer.
+     *
+     * @param names the names of this host's VMs, by GUID
+     */
+    public List<WindowsCluster.Role> allRoles(Map<String, String> names) {
+        String own = " AND OwnerNode = " + CimQuery.quoted(self());
+        Map<String, String> vmOfGroup = new HashMap<>();
+        for (CimInstance resource : list(VM_RESOURCES + own)) {
+            guidOf(resource).map(names::get).ifPresent(vm -> vmOfGroup.put(group(resource), vm));
+        }
+        return list(GROUPS).stream()
+                .map(role -> new WindowsCluster.Role(
+                        vmOfGroup.getOrDefault(name(role), name(role)),
+                        name(role),
+                        role.text("OwnerNode").orElse(""),
+                        ClusterCodes.role(code(role, "State"))))
+                .toList();
     }
 
-    /** Unknown is -1, which arrives signed or unsigned. */
-    private static <S> Optional<S> state(CimInstance row, String property, List<S> states) {
-        long value = row.sint64(property).orElse(-1);
-        return value >= 0 && value < states.size() ? Optional.of(states.get((int) value)) : Optional.empty();
+    private static WindowsNodeState nodeState(CimInstance node) {
+        return ClusterCodes.node(
+                code(node, "State"),
+                code(node, "NodeDrainStatus"),
+                node.sint64("StatusInformation").orElse(0));
+    }
+
+    private static long code(CimInstance row, String property) {
+        return row.sint64(property).orElse(-1);
     }
 
     /**
@@ -158,7 +159,7 @@ public final class FailoverCluster {
             return cluster().map(this::roles).orElse(Map.of());
         } catch (HypervisorException | CimException e) {
             // If this fails too, so does the survey. A role must never pass for a VM without a manager.
-            return hasService() ? marked() : Map.of();
+            return service.isEnabled() ? marked() : Map.of();
         }
     }
 
@@ -217,7 +218,7 @@ public final class FailoverCluster {
         WindowsNodeState state = calls.get("the Windows cluster", node)
                 .map(FailoverCluster::nodeState)
                 .orElse(WindowsNodeState.UNKNOWN);
-        if (order.failback().isEmpty() && state != WindowsNodeState.DRAINING) {
+        if (order.failback().isEmpty() && needsDrain(state)) {
             invoke(CimInvocation.of(node, "Pause").number("DrainType", DRAIN));
         } else if (order.failback().isPresent() && state != WindowsNodeState.UP) {
             int type = switch (order.failback().get()) {
@@ -227,6 +228,15 @@ public final class FailoverCluster {
             };
             invoke(CimInvocation.of(node, "Resume").number("FailbackType", type));
         }
+    }
+
+    /** A paused node that owns nothing needs none, and the storage repair after its own reboot would refuse it. */
+    private boolean needsDrain(WindowsNodeState state) {
+        if (state == WindowsNodeState.PAUSED || state == WindowsNodeState.DRAINED) {
+            return !list("SELECT Name FROM MSCluster_ResourceGroup WHERE OwnerNode = " + CimQuery.quoted(self()))
+                    .isEmpty();
+        }
+        return state != WindowsNodeState.DRAINING;
     }
 
     /** A role may run only where all its resources may. */

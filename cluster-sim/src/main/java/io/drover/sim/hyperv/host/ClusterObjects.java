@@ -73,12 +73,21 @@ final class ClusterObjects {
                 .with("StatusInformation", node.isQuarantined() ? QUARANTINED : status);
     }
 
+    /** The core group leaves a paused node at once, if it can. */
+    private String coreOwner() {
+        return nameOf(cluster.nodes().stream()
+                .filter(ClusterNode::takesRoles)
+                .map(node -> node.host)
+                .findFirst()
+                .orElse(host));
+    }
+
     /** Every cluster has a group of its own, which is no VM. */
     private List<CimObject> groups(SchemaClass type) {
         List<CimObject> all = new ArrayList<>();
         all.add(named(type, CORE)
                 .with("GroupType", CORE_GROUP)
-                .with("OwnerNode", nameOf(host))
+                .with("OwnerNode", coreOwner())
                 .with("State", ClusterRole.State.ONLINE.code));
         for (ClusterRole role : cluster.roles()) {
             all.add(named(type, role.name)
@@ -96,7 +105,7 @@ final class ClusterObjects {
         List<CimObject> all = new ArrayList<>();
         all.add(named(type, "Cluster Name")
                 .with("OwnerGroup", CORE)
-                .with("OwnerNode", nameOf(host))
+                .with("OwnerNode", coreOwner())
                 .with("Type", "Network Name"));
         for (ClusterRole role : cluster.roles()) {
             role.disks.forEach(disk -> all.add(named(type, disk)
