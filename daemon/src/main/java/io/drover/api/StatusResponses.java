@@ -10,6 +10,7 @@ import io.drover.engine.coordinator.status.Arrivals;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.FailoverAdvice;
+import io.drover.engine.coordinator.status.HostAfterUpdate;
 import io.drover.engine.coordinator.status.NodeMessages;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.status.Replications;
@@ -260,6 +261,9 @@ public final class StatusResponses {
             var update = status.getRollingUpdateBuilder().setOwnsPause(ownsPause);
             updated.blockingVms().forEach(vm -> update.addBlockingVms(vm.value()));
             updated.hasRebooted().ifPresent(update::setRebooted);
+            HostAfterUpdate.shortfall(updated.view(), updated.host())
+                    .ifPresent(
+                            shortfall -> update.setShortfall(shortfall.why()).setShortfallIsFinal(shortfall.isFinal()));
         }
     }
 

@@ -1,12 +1,14 @@
 package io.drover.api;
 
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
-import io.drover.model.windows.WindowsNodeState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeWindowsStatus;
 import java.util.Map;
@@ -19,22 +21,24 @@ final class WindowsResponses {
 
     /** Returns a node's place in its Windows cluster; empty if nothing says that it is in one. */
     static Optional<NodeWindowsStatus> of(NodeView node, ClusterView view) {
-        boolean isPausedByDrover = node.record().windowsPause().isPresent();
-        NodeWindowsStatus.Builder status = NodeWindowsStatus.newBuilder()
-                .setState(WindowsNodeState.UNKNOWN.text())
-                .setPausedByDrover(isPausedByDrover);
         Optional<WindowsCluster> reported =
                 node.report().flatMap(NodeReport::windows).map(WindowsMembership::cluster);
-        reported.ifPresent(cluster -> status.setCluster(cluster.name()).setNode(cluster.self()));
-        if (reported.isEmpty() || !NodeStates.isHeard(node, view.now())) {
-            return Optional.of(status.setTrouble("its agent does not report it").build())
-                    .filter(unused -> reported.isPresent() || isPausedByDrover);
+        if (reported.isEmpty() && !new MaintenanceState(view).run().isAt(node.id())) {
+            // Searching the other nodes' reports for each standalone host would take too long in a large cluster.
+            return Optional.empty();
         }
-        WindowsCluster cluster = reported.get();
-        cluster.othersNotUp().forEach(other -> status.addOthersNotUp(WindowsCodec.toProto(other)));
-        return Optional.of(status.setState(cluster.ownState().text())
-                .setTrouble(cluster.trouble())
-                .build());
+        WindowsHost windows = new WindowsHost(view, node);
+        return windows.cluster()
+                .or(() -> reported.map(last -> WindowsCluster.unknown(last.self(), "its agent does not report")))
+                .map(cluster -> NodeWindowsStatus.newBuilder()
+                        .setCluster(reported.orElse(cluster).name())
+                        .setNode(cluster.self())
+                        .setState(cluster.ownState().text())
+                        .setTrouble(cluster.trouble())
+                        .setPausedByDrover(node.record().windowsPause().isPresent())
+                        .setUpdateHoldup(windows.updateHoldup().orElse(""))
+                        .setRefusal(WindowsDrains.refusal(view, node.id()).orElse(""))
+                        .build());
     }
 
     static void addTo(GetStatusResponse.Builder status, ClusterView view) {

@@ -25,6 +25,7 @@ import java.util.stream.Stream;
 final class WindowsNode {
     private static final Duration AS_MEMBER = Duration.ofSeconds(2);
     private static final Duration AS_OUTSIDER = Duration.ofSeconds(15);
+    private static final Duration REPEAT_AFTER = Duration.ofSeconds(15);
 
     private final NodeId self;
     private final Loop loop;
@@ -34,6 +35,7 @@ final class WindowsNode {
     private Optional<WindowsOrder> wanted = Optional.empty();
     private Optional<WindowsOrder> obeyed = Optional.empty();
     private String refusal = "";
+    private boolean isRepeatDue;
     private List<WindowsCluster.Role> lastRoles = List.of();
 
     WindowsNode(NodeId self, Loop loop, Management host, Log log) {
@@ -58,29 +60,48 @@ final class WindowsNode {
     }
 
     private void next() {
-        if (wanted.isEmpty() || wanted.equals(obeyed) || membership.isEmpty()) {
+        if (wanted.isEmpty() || (wanted.equals(obeyed) && !isRepeatDue) || membership.isEmpty()) {
             poll();
             return;
         }
         WindowsOrder order = wanted.get();
         String cmdlet = order.cmdlet(membership.get().cluster().self());
+        isRepeatDue = false;
         loop.when(host.obey(order), (done, failure) -> {
+            String answer = failure == null ? "" : text(failure);
+            if (!obeyed.equals(Optional.of(order)) || !answer.equals(refusal)) {
+                log.tell(event(order, answer, cmdlet));
+            }
             obeyed = Optional.of(order);
-            refusal = failure == null
-                    ? ""
-                    : String.valueOf(Failures.cause(failure).getMessage());
-            String what =
-                    "its Windows cluster was asked to " + (order.failback().isEmpty() ? "drain" : "resume") + " it";
-            log.tell(
-                    failure == null
-                            ? Reason.of(Severity.INFO, EventKind.DRAIN, self, what)
-                            : Reason.of(
-                                    Severity.WARNING,
-                                    EventKind.DRAIN,
-                                    self,
-                                    what + ", and refused: " + refusal + "; run: " + cmdlet));
+            refusal = answer;
+            if (failure != null) {
+                loop.after(REPEAT_AFTER, () -> allowRepeat(order));
+            }
             poll();
         });
+    }
+
+    /** The coordinator has to give the order again. Without one, this may be the last node that can run roles. */
+    private void allowRepeat(WindowsOrder order) {
+        if (obeyed.equals(Optional.of(order)) && !refusal.isEmpty()) {
+            isRepeatDue = true;
+            wanted = Optional.empty();
+        }
+    }
+
+    private Reason event(WindowsOrder order, String answer, String cmdlet) {
+        String what = "its Windows cluster was asked to " + (order.failback().isEmpty() ? "drain" : "resume") + " it";
+        return answer.isEmpty()
+                ? Reason.of(Severity.INFO, EventKind.DRAIN, self, what)
+                : Reason.of(
+                        Severity.WARNING,
+                        EventKind.DRAIN,
+                        self,
+                        what + ", and refused: " + answer + "; run: " + cmdlet);
+    }
+
+    private static String text(Throwable failure) {
+        return String.valueOf(Failures.cause(failure).getMessage());
     }
 
     private void poll() {
@@ -88,6 +109,10 @@ final class WindowsNode {
             if (failure == null) {
                 membership = found.map(cluster -> new WindowsMembership(withLeaving(cluster), obeyed, refusal));
                 lastRoles = found.map(WindowsCluster::roles).orElse(List.of());
+            } else {
+                // The last answer must not pass for the present state.
+                membership = membership.map(last -> new WindowsMembership(
+                        WindowsCluster.unknown(last.cluster().self(), text(failure)), last.obeyed(), last.refusal()));
             }
             loop.pollAfter(membership.isPresent() ? AS_MEMBER : AS_OUTSIDER, this::next);
         });

@@ -167,6 +167,34 @@ class WindowsNodeTest {
     }
 
     @Test
+    void aRefusedOrderIsRepeatedOnlyWhileTheCoordinatorGivesItAndIsToldOnce() {
+        host.has(WindowsNodeState.UP, "role");
+        host.answer.completeExceptionally(new IllegalStateException("the storage is being repaired"));
+        node.start();
+        for (int second = 0; second < 45; second++) {
+            node.orderIs(Optional.of(DRAIN));
+            loop.pass(Duration.ofSeconds(1));
+        }
+        assertThat(host.orders).containsExactly(DRAIN, DRAIN, DRAIN);
+
+        loop.pass(Duration.ofMinutes(5));
+
+        assertThat(host.orders).hasSize(3);
+        assertThat(log.texts()).hasSize(1);
+    }
+
+    @Test
+    void theLastAnswerDoesNotOutliveAFailedPoll() {
+        host.has(WindowsNodeState.UP, "role");
+        node.start();
+        host.seen = CompletableFuture.failedFuture(new IllegalStateException("no answer"));
+
+        loop.pass(LOOK);
+
+        assertThat(reported().cluster()).isEqualTo(WindowsCluster.unknown("HV1", "no answer"));
+    }
+
+    @Test
     void aRoleThatHasLeftIsListedOnceMore() {
         host.has(WindowsNodeState.DRAINING, "role");
         node.start();

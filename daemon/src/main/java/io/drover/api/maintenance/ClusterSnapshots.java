@@ -5,6 +5,7 @@ import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
@@ -107,7 +108,9 @@ public final class ClusterSnapshots {
                 state == NodeState.UP ? Optional.empty() : pause(node, status),
                 node.hasRollingUpdate() ? Optional.of(update(node.getRollingUpdate())) : Optional.empty(),
                 failback,
-                node.getOtherVmsList());
+                node.getOtherVmsList(),
+                given(node.getWindows().getUpdateHoldup()),
+                given(node.getWindows().getRefusal()));
     }
 
     /** A host that shuts down has no drain, or one in the cluster's own name, and returns to service by itself. */
@@ -136,7 +139,8 @@ public final class ClusterSnapshots {
         return new ClusterSnapshot.Update(
                 update.getOwnsPause(),
                 update.getBlockingVmsList(),
-                update.hasRebooted() ? Optional.of(update.getRebooted()) : Optional.empty());
+                update.hasRebooted() ? Optional.of(update.getRebooted()) : Optional.empty(),
+                given(update.getShortfall()).map(why -> new Shortfall(why, update.getShortfallIsFinal())));
     }
 
     /** Returns the VMs that run, and wait for room to move to. */
@@ -170,7 +174,7 @@ public final class ClusterSnapshots {
                 withoutRoom.contains(vm.getName()) && !hasOneOwner ? Cause.NO_CAPACITY : cause);
     }
 
-    private static Optional<String> given(String name) {
-        return name.isEmpty() ? Optional.empty() : Optional.of(name);
+    private static Optional<String> given(String text) {
+        return text.isEmpty() ? Optional.empty() : Optional.of(text);
     }
 }

@@ -25,6 +25,7 @@ import java.util.UUID;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /** Leads a maintenance run from this process: carries out what {@link NextStep} decides. */
 final class MaintenanceRunner {
@@ -57,12 +58,19 @@ final class MaintenanceRunner {
         return name;
     }
 
-    /** Tries the drain of each host as the cluster is now, and returns what would stay. */
+    /** Tries the drain of each host as the cluster is now, and returns what would stay or wait. */
     List<String> obstacles(List<NodeId> hosts) {
-        return hosts.stream()
+        Stream<String> waits = ClusterSnapshots.of(client.status()).nodes().stream()
+                .filter(node -> hosts.contains(node.id()))
+                .flatMap(node ->
+                        node
+                                .windowsHoldup()
+                                .map(why -> node.id() + ": its update would wait, because " + why)
+                                .stream());
+        Stream<String> stays = hosts.stream()
                 .flatMap(node -> calls.tryDrain(node, terms.policy(), terms.limit()).staying().stream()
-                        .map(staying -> node + ": " + staying.vm() + " would stay: " + staying.why()))
-                .toList();
+                        .map(staying -> node + ": " + staying.vm() + " would stay: " + staying.why()));
+        return Stream.concat(waits, stays).toList();
     }
 
     /** Works from a record that names this process, until the run ends or has to stop. */

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -62,7 +63,9 @@ public sealed interface ClusterSnapshot {
                             Optional.empty(),
                             Optional.empty(),
                             Optional.empty(),
-                            List.of()));
+                            List.of(),
+                            Optional.empty(),
+                            Optional.empty()));
         }
     }
 
@@ -88,6 +91,8 @@ public sealed interface ClusterSnapshot {
      * @param update empty unless the coordinator knows that a rolling update has drained it
      * @param failback the running operation that moves its VMs back
      * @param otherVms the VMs that run there and are not in the cluster
+     * @param windowsHoldup why its Windows cluster cannot spare it, worded to follow "because"
+     * @param windowsRefusal why that cluster refuses to pause or resume it, worded likewise
      */
     record Node(
             NodeId id,
@@ -100,7 +105,9 @@ public sealed interface ClusterSnapshot {
             Optional<Pause> pause,
             Optional<Update> update,
             Optional<OperationId> failback,
-            List<String> otherVms) {
+            List<String> otherVms,
+            Optional<String> windowsHoldup,
+            Optional<String> windowsRefusal) {
         public Node {
             otherVms = List.copyOf(otherVms);
         }
@@ -126,8 +133,10 @@ public sealed interface ClusterSnapshot {
      * @param ownsPause false if an administrator has drained or resumed the node since
      * @param blockingVms the VMs that keep it from being rebooted
      * @param hasRebooted empty unless a reboot was ordered and the host's boot id is known
+     * @param shortfall why it does not work again after its commands; a coordinator up to release 0.6.0 finds none
      */
-    record Update(boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted) {
+    record Update(
+            boolean ownsPause, List<String> blockingVms, Optional<Boolean> hasRebooted, Optional<Shortfall> shortfall) {
         public Update {
             blockingVms = List.copyOf(blockingVms);
         }

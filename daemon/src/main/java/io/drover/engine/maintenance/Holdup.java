@@ -13,12 +13,15 @@ public record Holdup(Kind kind, String why) {
         ADMINISTRATOR,
         /** VMs need the host. */
         CAPACITY,
+        /** The voters or the Windows cluster need the host. */
         QUORUM,
         /** The host is down, out of contact or shutting down. */
         HOST,
+        /** The Windows cluster refuses to pause the host. */
+        REFUSAL,
         /** The host's agent does not answer about a command. */
         AGENT,
-        /** The host is not ready for its VMs after the commands. */
+        /** The host does not work again after the commands. */
         RETURN,
         FAILBACK;
 

@@ -6,6 +6,7 @@ import io.drover.engine.maintenance.Holdup.Kind;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -34,6 +35,7 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         }
         return lackOfRoom(vm -> vm.cause() == Cause.NO_CAPACITY)
                 .or(this::lackOfQuorum)
+                .or(() -> host().windowsHoldup().map(why -> new Holdup(Kind.QUORUM, why)))
                 .or(this::lackOfHosts)
                 .or(this::lackOfHealthyHosts);
     }
@@ -164,8 +166,14 @@ record MaintenanceChecks(Seen cluster, NodeId node) {
         return host().update().flatMap(ClusterSnapshot.Update::hasRebooted);
     }
 
-    /** Returns why the host is not ready for its VMs after the commands. */
-    Optional<String> absence(MaintenanceTerms.Reboots reboots) {
+    /** Returns why the host does not work again after the commands. */
+    Optional<Shortfall> shortfall(MaintenanceTerms.Reboots reboots) {
+        return absence(reboots)
+                .map(Shortfall::notYet)
+                .or(() -> host().update().flatMap(ClusterSnapshot.Update::shortfall));
+    }
+
+    private Optional<String> absence(MaintenanceTerms.Reboots reboots) {
         Node host = host();
         if (reboots != MaintenanceTerms.Reboots.NEVER
                 && host.incarnation() <= cluster.run().incarnation()) {

@@ -16,11 +16,13 @@ import io.drover.engine.maintenance.MaintenanceStep.TryDrain;
 import io.drover.engine.maintenance.MaintenanceStep.Wait;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.Maintenance.Setback;
 import io.drover.model.maintenance.Maintenance.Stage;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Summaries;
@@ -148,11 +150,7 @@ public final class NextStep {
                         ? permit(MaintenanceTask.COMMAND)
                         : prepare(MaintenanceTask.COMMAND);
             case WORKING -> work();
-            case RETURNING ->
-                checks().absence(terms.reboots())
-                        .map(why -> await(new Holdup(Kind.RETURN, why)))
-                        .or(this::returnToService)
-                        .orElseGet(this::succeed);
+            case RETURNING -> comeBack();
         };
     }
 
@@ -212,14 +210,27 @@ public final class NextStep {
         }
         Pause pause = host().pause().get();
         if (pause.status() == DrainStatus.IN_PROGRESS) {
-            run = run.withWaiting(Optional.empty());
-            return new Follow(pause.drain());
+            return follow(pause.drain());
         } else if (!ownsPause()) {
             return leaveAlone(pause);
         } else if (pause.status() != DrainStatus.COMPLETED) {
             return notDrained(pause.outcome());
         }
         return hasStoppedVmsEarly(task) ? store(run.record().waiting()) : drain(task);
+    }
+
+    /** The drain has its own deadline, so a refusal is only reported. */
+    private MaintenanceStep follow(OperationId drain) {
+        Optional<Waiting> refused = host().windowsRefusal().map(why -> new Waiting(Kind.REFUSAL, 0, why));
+        boolean wasRefused =
+                run.waiting().filter(known -> known.kind() == Kind.REFUSAL).isPresent();
+        if (refused.isPresent() && !refused.equals(run.waiting())) {
+            notes.add(node() + ": waiting, because " + refused.get().reported());
+        } else if (refused.isEmpty() && wasRefused) {
+            notes.add(node() + ": draining");
+        }
+        run = run.withWaiting(refused);
+        return new Follow(drain);
     }
 
     private MaintenanceStep drain(MaintenanceTask task) {
@@ -299,6 +310,24 @@ public final class NextStep {
                 + "; the rolling update does not resume the host");
     }
 
+    /** Resumes the host once it is back, and ends its turn once it works. */
+    private MaintenanceStep comeBack() {
+        Optional<Shortfall> shortfall = checks().shortfall(terms.reboots());
+        if (shortfall.isEmpty()) {
+            return returnToService().orElseGet(this::succeed);
+        } else if (shortfall.get().isFinal()) {
+            return doesNotWork(shortfall.get().why());
+        } else if (cluster().isStopped() && !checks().isAway()) {
+            return await(checks().holdup().orElseThrow());
+        }
+        return awaitFailback()
+                .orElseGet(() -> await(new Holdup(Kind.RETURN, shortfall.get().why())));
+    }
+
+    private MaintenanceStep doesNotWork(String why) {
+        return fail(ownsPause() ? "it has not returned: " + why + "; it stays drained" : why);
+    }
+
     /** Returns empty once the host is in service with its VMs, or if an administrator has paused it. */
     private Optional<MaintenanceStep> returnToService() {
         if (!ownsPause()) {
@@ -347,11 +376,14 @@ public final class NextStep {
         return switch (holdup.kind()) {
             case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.why());
             case ADMINISTRATOR, CAPACITY, QUORUM -> new End(Ending.HOST_IS_NEEDED, holdup.why());
-            case HOST -> notDrained(holdup.why());
+            case HOST, REFUSAL -> notDrained(holdup.why());
             case AGENT -> fail("the command has no result, because " + holdup.why() + "; it stays drained");
-            case RETURN -> fail("it has not returned: " + holdup.why() + "; it stays drained");
+            case RETURN -> doesNotWork(holdup.why());
             case FAILBACK -> {
-                // A VM that fails to move back runs on where it is, so that is no failure of the host.
+                if (run.record().stage() == Stage.RETURNING && turn().failure().isEmpty()) {
+                    remember(turn().withFailure(
+                                    checks().shortfall(terms.reboots()).map(Shortfall::why)));
+                }
                 notes.add(node() + ": its VMs have not all returned within the limit; the others stay where they are");
                 yield new Cancel(host().failback().orElseThrow());
             }

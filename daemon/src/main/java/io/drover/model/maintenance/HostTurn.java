@@ -2,8 +2,10 @@ package io.drover.model.maintenance;
 
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.node.LiveNode;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -11,8 +13,17 @@ import java.util.Optional;
  *
  * @param drain the update's latest drain of that host
  * @param reboot present once the host's reboot has been ordered
+ * @param vms those that worked on the host before its drains, and that Drover starts and moves; sorted. Empty if a
+ *     release up to 0.6.0 began the turn
+ * @param roles the same for its Windows cluster's roles, by the names of their groups
  */
-public record HostTurn(NodeId node, OperationId drain, Optional<OrderedReboot> reboot) {
+public record HostTurn(
+        NodeId node, OperationId drain, Optional<OrderedReboot> reboot, List<VmId> vms, List<String> roles) {
+    public HostTurn {
+        vms = List.copyOf(vms);
+        roles = List.copyOf(roles);
+    }
+
     /**
      * The order to reboot.
      *
@@ -21,6 +32,6 @@ public record HostTurn(NodeId node, OperationId drain, Optional<OrderedReboot> r
     public record OrderedReboot(Instant at, String bootId) {}
 
     public HostTurn withReboot(Optional<OrderedReboot> next) {
-        return new HostTurn(node, drain, next);
+        return new HostTurn(node, drain, next, vms, roles);
     }
 }

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.text.Summaries;
 import java.time.Instant;
 import java.util.Collections;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -40,8 +41,12 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         }
     }
 
-    /** An update that failed, was skipped, or did not happen in its window. */
-    public record Miss(Instant at, String why, boolean isDismissed) {}
+    /**
+     * An update that failed, was skipped, or did not happen in its window.
+     *
+     * @param isInstalled whether the host has the update and is in service, although it did not work again
+     */
+    public record Miss(Instant at, String why, boolean isDismissed, boolean isInstalled) {}
 
     public UpdateHistory {
         hosts = Collections.unmodifiableSortedMap(new TreeMap<>(hosts));
@@ -65,14 +70,31 @@ public record UpdateHistory(Map<NodeId, Entry> hosts, Optional<Instant> windowsC
         return next;
     }
 
+    /** A missed window does not replace the evidence of a bad patch. */
     public UpdateHistory withMiss(NodeId host, Instant at, String why) {
-        return with(host, new Miss(at, Summaries.cut(why, REASON_MAX), false));
+        return isSuspect(host) ? this : with(host, new Miss(at, Summaries.cut(why, REASON_MAX), false, false));
+    }
+
+    /** Notes that the host has the update that it has just failed in. */
+    public UpdateHistory withInstalled(NodeId host) {
+        return of(host).missed()
+                .map(miss -> with(host, new Miss(miss.at(), miss.why(), false, true)))
+                .orElse(this);
+    }
+
+    /** Returns the hosts that may have a bad patch, and that nobody has dealt with. */
+    public List<NodeId> suspectHosts() {
+        return hosts.keySet().stream().filter(this::isSuspect).toList();
+    }
+
+    private boolean isSuspect(NodeId host) {
+        return of(host).unresolved().filter(Miss::isInstalled).isPresent();
     }
 
     /** Dismisses the host's missed update, if it has one. */
     public UpdateHistory withDismissed(NodeId host) {
         return of(host).missed()
-                .map(miss -> with(host, new Miss(miss.at(), miss.why(), true)))
+                .map(miss -> with(host, new Miss(miss.at(), miss.why(), true, miss.isInstalled())))
                 .orElse(this);
     }
 

@@ -82,14 +82,6 @@ public record WindowsCluster(
         return stateOf(self);
     }
 
-    /** Returns the other nodes that are out or paused. */
-    public List<Node> othersNotUp() {
-        return nodes.stream()
-                .filter(node ->
-                        node.state() != WindowsNodeState.UP && !node.name().equalsIgnoreCase(self))
-                .toList();
-    }
-
     /** Whether the host has no roles and is given none. */
     public boolean isEmptied() {
         return roles.isEmpty()

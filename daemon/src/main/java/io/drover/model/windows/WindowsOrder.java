@@ -5,7 +5,7 @@ import io.drover.model.settings.FailbackMode;
 import java.util.Optional;
 
 /**
- * Asks an agent to have its Windows failover cluster drain or resume its host. Each order is carried out once.
+ * Asks an agent to have its Windows failover cluster drain or resume its host. An order is repeated only while it is refused.
  *
  * @param operation the drain or evacuation that it belongs to
  * @param failback for a resume, which roles return; empty for a drain

@@ -2,6 +2,7 @@ package io.drover.platform.messages;
 
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Immovable;
@@ -66,7 +67,9 @@ public final class MaintenanceCodec {
         lead.turn().ifPresent(turn -> {
             var stored = message.getTurnBuilder()
                     .setNode(turn.node().value())
-                    .setDrain(turn.drain().value());
+                    .setDrain(turn.drain().value())
+                    .addAllVms(turn.vms().stream().map(VmId::value).toList())
+                    .addAllRoles(turn.roles());
             turn.reboot()
                     .ifPresent(reboot -> stored.setRebootOrderedAt(Times.toProto(reboot.at()))
                             .setBootId(reboot.bootId()));
@@ -101,7 +104,9 @@ public final class MaintenanceCodec {
                 message.hasRebootOrderedAt()
                         ? Optional.of(new HostTurn.OrderedReboot(
                                 Times.fromProto(message.getRebootOrderedAt()), message.getBootId()))
-                        : Optional.empty());
+                        : Optional.empty(),
+                message.getVmsList().stream().map(VmId::new).toList(),
+                message.getRolesList());
     }
 
     private static MaintenanceOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {

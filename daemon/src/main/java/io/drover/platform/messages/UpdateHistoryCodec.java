@@ -27,7 +27,8 @@ public final class UpdateHistoryCodec {
                 .ifPresent(miss -> message.getMissedBuilder()
                         .setAt(Times.toProto(miss.at()))
                         .setWhy(miss.why())
-                        .setDismissed(miss.isDismissed()));
+                        .setDismissed(miss.isDismissed())
+                        .setInstalled(miss.isInstalled()));
         return message.build();
     }
 
@@ -53,6 +54,7 @@ public final class UpdateHistoryCodec {
     }
 
     private static UpdateHistory.Miss fromProto(MissedUpdate message) {
-        return new UpdateHistory.Miss(Times.fromProto(message.getAt()), message.getWhy(), message.getDismissed());
+        return new UpdateHistory.Miss(
+                Times.fromProto(message.getAt()), message.getWhy(), message.getDismissed(), message.getInstalled());
     }
 }

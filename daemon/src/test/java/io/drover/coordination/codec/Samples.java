@@ -317,7 +317,8 @@ final class Samples {
                                 HV1,
                                 new UpdateHistory.Entry(
                                         Optional.of(AT),
-                                        Optional.of(new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true)))),
+                                        Optional.of(
+                                                new UpdateHistory.Miss(AT.plusSeconds(9), "it was down", true, true)))),
                         Optional.of(AT)))
                 .build()
                 .withPlacement(new PlacementPolicy(
@@ -356,7 +357,9 @@ final class Samples {
                                 Optional.of(new HostTurn(
                                         HV1,
                                         new OperationId("3-1"),
-                                        Optional.of(new HostTurn.OrderedReboot(AT, "b007"))))))
+                                        Optional.of(new HostTurn.OrderedReboot(AT, "b007")),
+                                        List.of(new VmId("web")),
+                                        List.of("SQL role")))))
                 .with(Map.of(
                         "maintenance.window",
                         "sat 02:00-06:00 UTC",

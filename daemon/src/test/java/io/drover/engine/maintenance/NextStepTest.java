@@ -19,6 +19,7 @@ import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.Maintenance.Setback;
 import io.drover.model.maintenance.Maintenance.Stage;
+import io.drover.model.maintenance.Shortfall;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -30,6 +31,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The steps of a run over hv1 and hv2, which are the voters together with hv3. */
 class NextStepTest {
@@ -50,6 +53,10 @@ class NextStepTest {
     private Maintenance stored = Maintenance.NONE.followedBy(List.of(HV1, HV2)).ledBy("me");
     private Optional<DrainStatus> drain = Optional.empty();
     private Optional<Boolean> hasRebooted = Optional.empty();
+    private Optional<Shortfall> shortfall = Optional.empty();
+    private Optional<OperationId> failback = Optional.empty();
+    private Optional<String> windowsHoldup = Optional.empty();
+    private Optional<String> windowsRefusal = Optional.empty();
     private Set<NodeId> withoutStorage = Set.of();
     private boolean ownsPause = true;
     private long incarnation = 1;
@@ -70,7 +77,9 @@ class NextStepTest {
                 Optional.empty(),
                 Optional.empty(),
                 Optional.empty(),
-                List.of());
+                List.of(),
+                Optional.empty(),
+                Optional.empty());
     }
 
     private ClusterSnapshot snapshot() {
@@ -85,9 +94,14 @@ class NextStepTest {
                 "",
                 drain.map(
                         status -> new ClusterSnapshot.Pause(DRAIN, status, Optional.of(Immovable.FAIL), "", "ada", "")),
-                drain.map(status -> new ClusterSnapshot.Update(ownsPause, blocking, hasRebooted)),
-                Optional.empty(),
-                List.of()));
+                drain.isPresent() || shortfall.isPresent()
+                        ? Optional.of(new ClusterSnapshot.Update(
+                                ownsPause && drain.isPresent(), blocking, hasRebooted, shortfall))
+                        : Optional.empty(),
+                failback,
+                List.of(),
+                windowsHoldup,
+                windowsRefusal));
         ClusterSnapshot.Quorum quorum = new ClusterSnapshot.Quorum(3, Set.of(HV1, HV2, HV3), 1, "");
         return isSeen
                 ? new ClusterSnapshot.Seen(true, isArmed, false, stored, quorum, nodes, vms, withoutStorage)
@@ -176,6 +190,65 @@ class NextStepTest {
         runCommand(Reboots.NEVER);
         assertThat(after(exit(3010))).isEqualTo(FAILED);
         assertThat(stored.failed()).containsOnlyKeys(HV1);
+    }
+
+    @Test
+    void aHostIsResumedOnlyOnceItIsBackAndIsDoneOnlyOnceItWorks() {
+        runCommand(Reboots.NEVER);
+        shortfall = Optional.of(Shortfall.notYet("it is joining in its Windows cluster"));
+        assertThat(after(exit(0))).isEqualTo(new Wait());
+        shortfall = Optional.empty();
+        assertThat(poll()).isEqualTo(RESUME);
+        shortfall = Optional.of(Shortfall.notYet("VM dc1 is starting"));
+        assertThat(poll()).isEqualTo(new Wait());
+        assertThat(stored.done()).isEmpty();
+        shortfall = Optional.empty();
+        assertThat(poll()).isEqualTo(new TryDrain(HV2, DrainPolicy.DEFAULT));
+        assertThat(stored.done()).containsExactly(HV1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHostThatDoesNotWorkFailsWithTheCause(boolean isFinal) {
+        shortfall = Optional.of(new Shortfall("VM dc1 does not start", isFinal));
+        MaintenanceStep step = takeUp(Stage.RETURNING, Reboots.NEVER);
+        if (!isFinal) {
+            assertThat(step).isEqualTo(new Wait());
+            now += LIMIT.toNanos();
+            step = poll();
+        }
+        assertThat(step).isEqualTo(FAILED);
+        assertThat(stored.failed().get(HV1).why()).isEqualTo("VM dc1 does not start");
+    }
+
+    @Test
+    void aFailbackThatBringsNoVmBackWithinTheLimitFailsTheHost() {
+        failback = Optional.of(new OperationId("1-2"));
+        shortfall = Optional.of(Shortfall.notYet("none of its VMs has migrated back to it"));
+        assertThat(takeUp(Stage.RETURNING, Reboots.NEVER)).isEqualTo(new Wait());
+        now += LIMIT.toNanos();
+        assertThat(poll()).isEqualTo(new MaintenanceStep.Cancel(failback.get()));
+        failback = Optional.empty();
+        shortfall = Optional.empty();
+        assertThat(poll()).isEqualTo(FAILED);
+    }
+
+    @Test
+    void noTurnBeginsWhileTheWindowsClusterNeedsTheHost() {
+        windowsHoldup = Optional.of("node HV4 of its Windows cluster is down");
+        assertThat(takeUp(Stage.WAITING, Reboots.NEVER)).isEqualTo(new Wait());
+        now += LIMIT.toNanos();
+        assertThat(poll()).isEqualTo(new End(Ending.HOST_IS_NEEDED, windowsHoldup.get()));
+    }
+
+    @Test
+    void aRefusedPauseIsToldOnceAndSoIsItsEnd() {
+        drain = Optional.of(DrainStatus.IN_PROGRESS);
+        windowsRefusal = Optional.of("it refuses");
+        assertThat(List.of(takeUp(Stage.DRAINING, Reboots.NEVER), poll())).containsOnly(new Follow(DRAIN));
+        windowsRefusal = Optional.empty();
+        assertThat(List.of(poll(), poll())).containsOnly(new Follow(DRAIN));
+        assertThat(notes).containsExactly("hv1: waiting, because it refuses", "hv1: draining");
     }
 
     @Test

@@ -4,8 +4,12 @@ import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.model.Limits;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.node.LiveNode;
@@ -13,7 +17,12 @@ import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.operation.Operation;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsCluster;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The coordinator's part in a host's turn of a rolling update: the changes that must be atomic with another decision,
@@ -86,11 +95,39 @@ public final class HostTurns {
     /** Stores an update's drain as that of the current turn. It withdraws an earlier order to reboot. */
     static void recordDrain(Round round, Operation drain) {
         ClusterSettings settings = round.view().settings();
-        HostTurn turn = new HostTurn(drain.node().orElseThrow(), drain.id(), Optional.empty());
+        HostTurn turn = turnOf(round.view(), drain);
         settings.maintenanceRun()
                 .ifPresent(run -> round.put(settings.withMaintenance(
                         run.incarnation() == 0 ? run : run.withIncarnation(0).revised(),
                         settings.maintenanceLead().withTurn(Optional.of(turn)))));
+    }
+
+    /** A second drain finds the host empty, so the turn keeps what the first has found. */
+    private static HostTurn turnOf(ClusterView view, Operation drain) {
+        NodeView host = view.node(drain.node().orElseThrow()).orElseThrow();
+        Optional<HostTurn> before = new UpdatedHost(view, host).turn();
+        Stream<VmId> vms = view.vms().on(host.id()).stream()
+                .filter(vm -> !vm.spec().isWatched() && Reports.isWorking(view, vm))
+                .map(VmRecord::id);
+        Stream<String> roles = new WindowsHost(view, host)
+                .cluster().stream()
+                        .flatMap(cluster -> cluster.roles().stream())
+                        .filter(role -> role.state() == RoleState.ONLINE)
+                        .map(WindowsCluster.Role::group);
+        return new HostTurn(
+                host.id(),
+                drain.id(),
+                Optional.empty(),
+                merged(before.map(HostTurn::vms), vms),
+                merged(before.map(HostTurn::roles), roles));
+    }
+
+    private static <T extends Comparable<T>> List<T> merged(Optional<List<T>> earlier, Stream<T> now) {
+        return Stream.concat(earlier.stream().flatMap(List::stream), now)
+                .distinct()
+                .limit(Limits.VMS_PER_NODE)
+                .sorted()
+                .toList();
     }
 
     /**
@@ -120,6 +157,18 @@ public final class HostTurns {
                 .filter(turn -> next.stage() != Maintenance.Stage.WAITING)
                 .map(turn -> turn.withReboot(next.incarnation() == 0 ? Optional.empty() : order.or(turn::reboot)))
                 .filter(turn -> next.isAt(turn.node()) || turn.reboot().isPresent());
+    }
+
+    /** Returns the host that a change of the run fails after its commands and its resume. */
+    static Optional<NodeId> failedInService(ClusterView view, Maintenance next) {
+        Maintenance before = new MaintenanceState(view).run();
+        return before.pending().stream()
+                .findFirst()
+                .filter(node -> before.stage() == Maintenance.Stage.RETURNING
+                        && next.failed().containsKey(node))
+                .filter(node -> view.node(node)
+                        .filter(host -> host.record().mode() != NodeMode.PAUSED)
+                        .isPresent());
     }
 
     private static Optional<UpdatedHost> hostToReboot(ClusterView view, Maintenance next) {

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
@@ -65,6 +66,7 @@ public final class MaintenanceOrders {
     static Optional<String> refusal(ClusterView view) {
         List<NodeId> hosts = inService(view);
         return unlessFree(new MaintenanceState(view))
+                .or(() -> unlessPatchIsContained(view, hosts))
                 .or(() -> unlessInService(view, hosts))
                 .or(() -> unlessAble(view, NOT_BEGUN, hosts))
                 .map(verdict -> ((Verdict.Refused) verdict).problem().why());
@@ -79,6 +81,7 @@ public final class MaintenanceOrders {
         }
         List<NodeId> hosts = request.nodes().isEmpty() ? inTurn(last) : request.nodes();
         return unlessFree(last)
+                .or(() -> unlessPatchIsContained(view, hosts))
                 .or(() -> unlessFuture(view, request))
                 .or(() -> unlessTimely(order))
                 .or(() -> unlessInService(view, hosts))
@@ -142,6 +145,18 @@ public final class MaintenanceOrders {
                         NOT_BEGUN,
                         node + " failed in the previous rolling update, and is still out of service",
                         "fix the host, then: drover node resume " + node));
+    }
+
+    /** A host that may have a bad patch can be updated again by itself, because that may repair it. */
+    private static Optional<Verdict> unlessPatchIsContained(ClusterView view, List<NodeId> hosts) {
+        List<NodeId> suspects = view.settings().updateHistory().suspectHosts();
+        return suspects.stream()
+                .filter(unused -> !suspects.containsAll(hosts))
+                .findFirst()
+                .map(node -> Verdicts.refused(
+                        NOT_BEGUN,
+                        node + " did not work after its last update, and the same patch could break the next host",
+                        "fix the host, then: drover maintenance dismiss " + node));
     }
 
     private static Optional<Verdict> unlessFuture(ClusterView view, Request.StartMaintenance request) {
@@ -266,6 +281,9 @@ public final class MaintenanceOrders {
             ClusterView view, Request.Context dryRun, List<NodeId> hosts, MaintenanceOrder order) {
         List<String> found = new ArrayList<>();
         for (NodeId host : hosts) {
+            view.node(host)
+                    .flatMap(node -> new WindowsHost(view, node).updateHoldup())
+                    .ifPresent(why -> found.add(host + ": its update would wait, because " + why));
             Request.Drain drain = new Request.Drain(dryRun, host, Optional.empty(), Optional.empty(), order.policy());
             if (NodeRequests.drain(view, drain) instanceof Verdict.Planned planned) {
                 planned.plan()

@@ -63,11 +63,15 @@ final class MaintenanceRequests {
                 // After a cancellation, the record no longer names the host.
                 HostTurns.resumeUntouched(round);
             }
+            ClusterSettings settings = view.settings()
+                    .withMaintenance(
+                            next.withChangedAt(Optional.of(view.now())),
+                            leadAfter(view.settings(), next).withTurn(HostTurns.after(view, next)));
             round.put(
-                    view.settings()
-                            .withMaintenance(
-                                    next.withChangedAt(Optional.of(view.now())),
-                                    leadAfter(view.settings(), next).withTurn(HostTurns.after(view, next))),
+                    HostTurns.failedInService(view, next)
+                            .map(settings.updateHistory()::withInstalled)
+                            .map(settings::withUpdateHistory)
+                            .orElse(settings),
                     Reason.of(
                                     Severity.INFO,
                                     EventKind.MAINTENANCE,

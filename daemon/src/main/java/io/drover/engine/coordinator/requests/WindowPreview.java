@@ -4,6 +4,8 @@ import io.drover.engine.coordinator.scheduling.targets.Plan;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
@@ -73,8 +75,13 @@ final class WindowPreview {
     }
 
     private static Optional<String> obstacle(ClusterView view, NodeId host) {
-        if (NodeStates.of(view.node(host).orElseThrow(), view) != NodeState.UP) {
+        NodeView node = view.node(host).orElseThrow();
+        if (NodeStates.of(node, view) != NodeState.UP) {
             return Optional.of("would be skipped now: it is out of service");
+        }
+        Optional<String> holdup = new WindowsHost(view, node).updateHoldup();
+        if (holdup.isPresent()) {
+            return holdup.map(why -> "could not be updated now, because " + why);
         }
         Request.Drain drain = new Request.Drain(
                 DRY_RUN,

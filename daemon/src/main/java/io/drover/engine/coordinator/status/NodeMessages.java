@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.failover.SilentHost;
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
@@ -58,6 +59,7 @@ public final class NodeMessages {
                         && operation.node().equals(Optional.of(node.id())))
                 .map(NodeMessages::progress)
                 .forEach(parts::add);
+        WindowsDrains.refusal(view, node.id()).ifPresent(why -> parts.add(why + "; Drover keeps asking"));
         if (node.record().drainStatus() == DrainStatus.FAILED) {
             parts.add("drain failed: "
                     + node.record()

@@ -37,9 +37,11 @@ public record MaintenanceState(ClusterView view) {
                 && !run().isPaused();
     }
 
-    /** Whether the run's leader has left in the middle of a host's turn, which is still out of service for that. */
+    /** Whether the run's leader has left in the middle of a host's turn, which is still out of service or unchecked. */
     public boolean isBrokenOff() {
-        return isWithoutLeader() && run().stage() != Maintenance.Stage.WAITING && isStillDrained(run().current());
+        return isWithoutLeader()
+                && run().stage() != Maintenance.Stage.WAITING
+                && (run().stage() == Maintenance.Stage.RETURNING || isStillDrained(run().current()));
     }
 
     /** Whether the run has told this host to reboot, so that a VM started there would lose power. */

@@ -6,6 +6,7 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.LeaseState;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.GuestWork;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmRecord;
@@ -32,6 +33,16 @@ public final class Reports {
                 .flatMap(known -> known.guest(vm))
                 .filter(guest -> guest.state() == GuestState.RUNNING)
                 .isPresent();
+    }
+
+    /** Whether a host of the VM reports that its guest executes, and is neither silent nor stalled. */
+    public static boolean isWorking(ClusterView view, VmRecord vm) {
+        return vm.phase().nodes().stream()
+                .flatMap(node -> view.node(node).stream())
+                .anyMatch(host -> host.guest(vm.id())
+                        .filter(guest -> GuestWork.isWorking(
+                                guest.state(), host.abilities().vitalsOf(vm.spec(), guest)))
+                        .isPresent());
     }
 
     /** Whether a VM is paused on an owner that is in contact, and neither the lease nor its storage keeps it so. */

@@ -125,6 +125,15 @@ public record UpdatedHost(ClusterView view, NodeView host) {
         return Stream.concat(managed, others).toList();
     }
 
+    /** Returns whether the update has saved a VM or shut it down for this host's turn. */
+    public boolean hasStopped(VmId vm) {
+        return turn().map(turn -> view.operations().get(turn.drain()))
+                .filter(drain -> drain.policy().immovable().stopsVm())
+                .flatMap(drain -> drain.step(vm))
+                .filter(OperationStep::isKept)
+                .isPresent();
+    }
+
     private static boolean leavesRunning(Operation drain, VmId vm) {
         return drain.policy().immovable() == Immovable.RUN
                 && drain.step(vm).filter(OperationStep::isKept).isPresent();

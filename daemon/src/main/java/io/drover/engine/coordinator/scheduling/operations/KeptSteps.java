@@ -22,7 +22,7 @@ import java.util.Optional;
 
 /**
  * Saves, shuts down or just leaves the VMs that a drain could not move, as its {@link Immovable} says. That waits until
- * all other moves have ended, so that they are down as briefly as possible.
+ * all other moves have ended, those of a Windows cluster too, so that they are down as briefly as possible.
  */
 final class KeptSteps {
 
@@ -31,7 +31,8 @@ final class KeptSteps {
     /** Turns the failed steps of a drain that has nothing else to do into steps that keep their VMs. */
     static Operation begin(Round round, Operation drain) {
         if (drain.policy().immovable() == Immovable.FAIL
-                || drain.steps().stream().anyMatch(step -> !step.state().isFinal())) {
+                || drain.steps().stream().anyMatch(step -> !step.state().isFinal())
+                || WindowsDrains.progress(round.view(), drain) instanceof WindowsDrains.Progress.Pending) {
             return drain;
         }
         NodeId node = drain.node().orElseThrow();

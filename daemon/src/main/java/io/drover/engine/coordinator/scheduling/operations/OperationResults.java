@@ -48,11 +48,10 @@ final class OperationResults {
         if (!left.isEmpty() || staying.values().stream().anyMatch(vms -> !vms.isEmpty())) {
             failures.add(failure(operation, done, left, staying));
         }
-        if (!(windows instanceof WindowsDrains.Progress.Done)) {
-            failures.add(
-                    windows instanceof WindowsDrains.Progress.Failed failed
-                            ? failed.text()
-                            : "the deadline passed before the Windows cluster had moved its roles");
+        if (windows instanceof WindowsDrains.Progress.Failed failed) {
+            failures.add(failed.text());
+        } else if (windows instanceof WindowsDrains.Progress.Pending pending) {
+            failures.add(pending.outcome());
         }
         if (!failures.isEmpty()) {
             return operation.ended(OperationState.FAILED, now, String.join("; ", failures));

@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Resumes;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
 import io.drover.model.TimeOrder;
@@ -12,6 +13,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.Purpose;
 import io.drover.model.operation.StepState;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.FailbackMode;
@@ -38,6 +40,9 @@ public final class WindowsDrains {
 
     private static final Duration ROLES_FIRST_ON_FAILING_HOST = Duration.ofMinutes(2);
 
+    /** How long an evacuation waits out a refusal. If the host is still failing then, another evacuation begins. */
+    private static final Duration REFUSAL_OF_EVACUATION = Duration.ofMinutes(30);
+
     private WindowsDrains() {}
 
     /** How far the Windows cluster is with its part of an operation. */
@@ -45,8 +50,16 @@ public final class WindowsDrains {
         /** It has nothing to do, or has done it. */
         record Done() implements Progress {}
 
-        /** It is at work. */
-        record Pending() implements Progress {}
+        /**
+         * It is at work, or is asked again.
+         *
+         * @param outcome what the operation fails with if its deadline passes now
+         */
+        record Pending(String outcome) implements Progress {
+            Pending() {
+                this("the deadline passed before the Windows cluster had moved its roles");
+            }
+        }
 
         /** It will not do it. The text ends with the cmdlet to run. */
         record Failed(String text) implements Progress {}
@@ -92,9 +105,8 @@ public final class WindowsDrains {
             return emptying.filter(unused -> pause.equals(emptying) || state != WindowsNodeState.UP)
                     .map(WindowsOrder::drain);
         }
-        Optional<Operation> resume = running(view, node.id())
-                .filter(operation -> operation.kind() == OperationKind.RESUME)
-                .findFirst();
+        // A refused resume is repeated after its operation has ended, with the same failback.
+        Optional<Operation> resume = pause.flatMap(id -> Resumes.after(view, node.id(), id));
         FailbackMode failback = resume.map(Operation::failback).orElse(FailbackMode.POLICY);
         return pause.filter(unused -> isInService(node, view)
                         && resume.filter(WindowsDrains::isMoving).isEmpty())
@@ -155,16 +167,45 @@ public final class WindowsDrains {
         } else if (!cluster.trouble().isEmpty()) {
             return silent(view, operation, cluster.trouble());
         }
-        Optional<WindowsOrder> obeyed =
-                windows.obeyed().filter(order -> order(view, node, windows).equals(Optional.of(order)));
+        Optional<WindowsOrder> obeyed = standingObeyed(view, node, windows);
         boolean hasFailed = operation.emptiesNode() && cluster.ownState() == WindowsNodeState.DRAIN_FAILED;
         if (obeyed.isEmpty() || (windows.refusal().isEmpty() && !hasFailed)) {
             return new Progress.Pending();
         }
         String why =
                 windows.refusal().isEmpty() ? "could not move all its roles" : "refused (" + windows.refusal() + ")";
-        return new Progress.Failed(
-                "the Windows cluster " + why + "; run: " + obeyed.get().cmdlet(cluster.self()));
+        String text = "the Windows cluster " + why + "; run: " + obeyed.get().cmdlet(cluster.self());
+        return !windows.refusal().isEmpty() && waitsOutRefusal(view, operation)
+                ? new Progress.Pending(text)
+                : new Progress.Failed(text);
+    }
+
+    /**
+     * Storage Spaces Direct refuses a pause until its repair has ended. That error is not told from others, because its
+     * form over WS-Management is unknown. A person who drains a node gets the refusal at once.
+     */
+    private static boolean waitsOutRefusal(ClusterView view, Operation operation) {
+        if (operation.kind() != OperationKind.EVACUATE) {
+            return operation.purpose() == Purpose.ROLLING_UPDATE;
+        }
+        // Only a new evacuation tries again to move a VM that this one has given up.
+        return view.now().isBefore(operation.createdAt().plus(REFUSAL_OF_EVACUATION))
+                && operation.steps().stream().noneMatch(step -> step.state() == StepState.FAILED);
+    }
+
+    /** Returns why the Windows cluster refuses the node's standing order, worded to follow "because". */
+    public static Optional<String> refusal(ClusterView view, NodeId id) {
+        return view.node(id)
+                .flatMap(node -> membership(node, view)
+                        .filter(windows -> !windows.refusal().isEmpty())
+                        .flatMap(windows -> standingObeyed(view, node, windows)
+                                .map(order -> "its Windows cluster refuses to "
+                                        + (order.failback().isEmpty() ? "pause" : "resume") + " it: "
+                                        + windows.refusal())));
+    }
+
+    private static Optional<WindowsOrder> standingObeyed(ClusterView view, NodeView node, WindowsMembership windows) {
+        return windows.obeyed().filter(order -> order(view, node, windows).equals(Optional.of(order)));
     }
 
     private static Progress silent(ClusterView view, Operation operation, String why) {

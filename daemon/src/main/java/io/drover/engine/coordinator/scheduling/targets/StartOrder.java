@@ -131,7 +131,12 @@ public final class StartOrder {
         if (isAwaited(round, vm)) {
             return Optional.of(" does not run yet");
         }
-        return isWarmingUp(round.view(), vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
+        return whyNotReady(round.view(), vm);
+    }
+
+    /** Returns why a VM that has started is not ready yet, worded to follow its name. */
+    public static Optional<String> whyNotReady(ClusterView view, VmRecord vm) {
+        return isWarmingUp(view, vm) ? Optional.of(whyNotReady(vm.spec())) : Optional.empty();
     }
 
     /**

@@ -1,0 +1,180 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
+import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.MaintenanceState;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.Resumes;
+import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.model.maintenance.HostTurn;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.Shortfall;
+import io.drover.model.node.NodeMode;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.StepState;
+import io.drover.model.settings.FailbackMode;
+import io.drover.model.text.Words;
+import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.Phase;
+import io.drover.model.vm.VmFailure;
+import io.drover.model.vm.VmRecord;
+import io.drover.model.vm.VmState;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsCluster;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+
+/**
+ * Says whether a host works again after its update. The next host waits for that, whoever leads the rolling update, so
+ * that a bad patch goes no further. Pure.
+ *
+ * <p>A host works if its Windows cluster counts it as up, the VMs and roles that ran on it run and are ready, and the
+ * failback has brought at least one of them back. VMs that only run elsewhere say nothing about the host. Those that a
+ * person has stopped meanwhile do not count.
+ */
+public final class HostAfterUpdate {
+    private final ClusterView view;
+    private final NodeView host;
+    private final HostTurn turn;
+    private final WindowsHost windows;
+
+    private HostAfterUpdate(ClusterView view, NodeView host, HostTurn turn) {
+        this.view = view;
+        this.host = host;
+        this.turn = turn;
+        this.windows = new WindowsHost(view, host);
+    }
+
+    /**
+     * Returns what is still missing; empty if nothing is, or if the host is not returning from its commands. While the update keeps the
+     * host paused, only what must hold before its resume counts.
+     */
+    public static Optional<Shortfall> shortfall(ClusterView view, NodeView host) {
+        boolean isReturning = new MaintenanceState(view).run().stage() == Maintenance.Stage.RETURNING;
+        return new UpdatedHost(view, host)
+                .turn()
+                .filter(turn -> isReturning)
+                .flatMap(turn -> new HostAfterUpdate(view, host, turn).shortfall());
+    }
+
+    private Optional<Shortfall> shortfall() {
+        Optional<Shortfall> absence = windows.absence().map(Shortfall::notYet);
+        if (absence.isPresent() || host.record().isPausedByUpdate()) {
+            return absence;
+        }
+        VmStates states = new VmStates(view);
+        Stream<Optional<Shortfall>> ofVms =
+                turn.vms().stream().flatMap(name -> view.vm(name).stream()).map(vm -> ofVm(vm, states));
+        // An administrator who has drained the host meanwhile keeps it paused and empty.
+        Stream<Optional<Shortfall>> ofHost = host.record().mode() == NodeMode.ACTIVE
+                ? Stream.of(ofWindowsPause(), ofFailback(), ofRoles())
+                : Stream.empty();
+        return Stream.concat(ofHost, ofVms)
+                .flatMap(Optional::stream)
+                .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
+    }
+
+    private Optional<Shortfall> ofWindowsPause() {
+        boolean isPaused =
+                windows.cluster().isPresent() && host.record().windowsPause().isPresent();
+        return isPaused
+                ? Optional.of(Shortfall.notYet(
+                        WindowsDrains.refusal(view, host.id()).orElse("it is still paused in its Windows cluster")))
+                : Optional.empty();
+    }
+
+    private Optional<Shortfall> ofVm(VmRecord vm, VmStates states) {
+        if (isLeftToAPerson(vm)) {
+            return Optional.empty();
+        }
+        boolean hasLeftOrGivenUp = vm.failed()
+                || (!(vm.phase() instanceof Phase.Stopped)
+                        && !vm.phase().nodes().contains(host.id()));
+        Optional<VmFailure> failure = failureOnHost(vm).filter(unused -> hasLeftOrGivenUp);
+        if (failure.isPresent()) {
+            return Optional.of(Shortfall.failure(
+                    "VM " + vm.id() + " has failed on it: " + failure.get().reason()));
+        }
+        VmStates.Condition condition = states.of(vm);
+        if (condition.state() != VmState.RUNNING) {
+            return Optional.of(Shortfall.notYet("VM " + vm.id() + " is " + Words.of(condition.state())
+                    + (condition.message().isEmpty() ? "" : ": " + condition.message())));
+        } else if (!Reports.isWorking(view, vm)) {
+            return Optional.of(Shortfall.notYet("VM " + vm.id() + " is unresponsive"));
+        }
+        return StartOrder.whyNotReady(view, vm).map(why -> Shortfall.notYet("VM " + vm.id() + why));
+    }
+
+    private boolean isLeftToAPerson(VmRecord vm) {
+        return vm.desired() == DesiredState.OFF
+                || vm.spec().isWatched()
+                || vm.has(OutsideAct.Kind.SAVED)
+                || ShutdownRules.keptFor(view, vm).isPresent()
+                // A guest that is being restored can be paused for a moment.
+                || (Reports.isResumable(view, vm)
+                        && StartOrder.whyNotReady(view, vm).isEmpty());
+    }
+
+    private Optional<VmFailure> failureOnHost(VmRecord vm) {
+        return Optional.ofNullable(view.operations().get(turn.drain()))
+                .flatMap(drain -> vm.failures().stream()
+                        .filter(failure -> !failure.isFailover()
+                                && failure.node().equals(host.id())
+                                && failure.at().isAfter(drain.createdAt()))
+                        .reduce((earlier, later) -> later));
+    }
+
+    /** One VM that fails to move back is no fault of the host, if another has arrived. */
+    private Optional<Shortfall> ofFailback() {
+        List<OperationStep> steps = failback().map(Operation::steps).orElse(List.of());
+        if (steps.stream().anyMatch(step -> step.result().isPresent())) {
+            return Optional.empty();
+        } else if (steps.stream().anyMatch(step -> !step.state().isFinal())) {
+            return Optional.of(Shortfall.notYet("none of its VMs has migrated back to it"));
+        }
+        // A host that has lost its virtual switch is not even tried.
+        boolean isEmpty = view.vms().placedOn(host.id()).isEmpty();
+        return steps.stream()
+                .filter(step ->
+                        step.state() == StepState.FAILED && (isEmpty || step.attempts() > step.attemptsPutOff()))
+                .findFirst()
+                .map(step -> Shortfall.failure("no VM could migrate back to it; " + step.vm() + ": " + step.message()));
+    }
+
+    private Optional<Shortfall> ofRoles() {
+        Set<String> groups = Set.copyOf(turn.roles());
+        List<WindowsCluster.Role> roles = windows.allRoles().stream()
+                .filter(role -> groups.contains(role.group()) && role.state() != RoleState.OFFLINE)
+                .toList();
+        List<WindowsCluster.Role> here =
+                windows.cluster().map(WindowsCluster::roles).orElse(List.of());
+        Optional<Shortfall> notRunning = roles.stream()
+                .filter(role -> role.state() != RoleState.ONLINE)
+                .map(role -> role.state() == RoleState.FAILED && here.contains(role)
+                        ? Shortfall.failure("the role " + role.name() + " has failed on it")
+                        : Shortfall.notYet("the role " + role.name() + " is "
+                                + role.state().text()))
+                .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
+        // Windows does not say that a failback has failed, so only the time limit ends this wait.
+        boolean isFailbackMissing = failback().isPresent()
+                && !roles.isEmpty()
+                && here.stream().noneMatch(role -> role.state() == RoleState.ONLINE);
+        return notRunning.or(() -> isFailbackMissing
+                ? Optional.of(Shortfall.notYet("none of its roles has migrated back to it"))
+                : Optional.empty());
+    }
+
+    private Optional<Operation> failback() {
+        return Resumes.after(view, host.id(), turn.drain())
+                .filter(resume -> resume.failback() == FailbackMode.IMMEDIATE);
+    }
+}
