@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 
 /** Follows one VM through a coordinator's views, and finds the times in which it was down or not seen. Not thread-safe. */
 final class LapseTracker {
-    /** A planned outage becomes unplanned once the VM has been waiting to start for this long. */
+    /** A planned outage becomes unplanned once the VM has been waiting to start for this long, except in a rolling update. */
     static final Duration START_TIME = Duration.ofMinutes(2);
 
     /** A report on the current watch counts the time since a confirmation as uptime for at most this long. */
@@ -54,8 +54,13 @@ final class LapseTracker {
     }
 
     void poll(VmRecord vm, ClusterView view, Instant now) {
-        noteIntent(VmWork.intent(vm, view), now);
         Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
+        boolean awaitsUpdate =
+                confirmation.isEmpty() && (isFirst || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
+        noteIntent(
+                VmWork.intent(vm, view)
+                        .or(() -> Optional.of(OutageCause.HOST_WORK).filter(unused -> awaitsUpdate)),
+                now);
         Optional<OutageCause> lack = confirmation.isPresent() ? Optional.empty() : Optional.of(VmWork.lack(vm, view));
         if (isFirst || lapse.isPresent()) {
             host = vm.phase().node().map(NodeId::value).orElse("");
@@ -68,6 +73,11 @@ final class LapseTracker {
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
         lack.ifPresent(cause -> lacks(vm, view, cause, now));
         isFirst = false;
+    }
+
+    /** A confirmation or a failure ends the intent. */
+    private boolean isDownForHostWork() {
+        return lapse.isPresent() && intent.equals(Optional.of(OutageCause.HOST_WORK));
     }
 
     private void noteIntent(Optional<OutageCause> found, Instant now) {
@@ -136,9 +146,12 @@ final class LapseTracker {
         }
         boolean isTakenFromHost = !(vm.phase() instanceof Phase.Placed)
                 && lapse.map(open -> open.cause == OutageCause.UNSEEN).orElse(!isFirst);
-        OutageCause cause = found == OutageCause.NOT_STARTED
-                ? intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found)
-                : found;
+        OutageCause cause = switch (found) {
+            case NOT_STARTED -> intent.orElse(isTakenFromHost ? OutageCause.HOST_LOST : found);
+            // A saved guest stays so for a moment after its start has been ordered.
+            case PAUSED -> intent.orElse(found);
+            default -> found;
+        };
         // The record may already name the next owner.
         String blamed = isTakenFromHost ? lapse.map(Open::host).orElse(host) : host;
         change(cause, blamed, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);

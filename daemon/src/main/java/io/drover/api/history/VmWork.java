@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
 import io.drover.model.event.OutageCause;
 import io.drover.model.node.FencingState;
@@ -112,6 +113,16 @@ final class VmWork {
             case DOUBTFUL -> Optional.of(OutageCause.UNSEEN);
             case UNKNOWN, BEATING -> Optional.empty();
         };
+    }
+
+    /** Returns whether a rolling update has stopped the VM for its host's turn, and that turn has not ended. */
+    static boolean isStoppedByUpdate(VmRecord vm, ClusterView view) {
+        return view.settings()
+                .maintenanceLead()
+                .turn()
+                .flatMap(turn -> view.node(turn.node()))
+                .filter(host -> new UpdatedHost(view, host).hasStopped(vm.id()))
+                .isPresent();
     }
 
     /** Returns why somebody, or the cluster, wants the VM not to run now. */

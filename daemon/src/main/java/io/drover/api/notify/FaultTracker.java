@@ -94,6 +94,9 @@ final class FaultTracker {
                 } else {
                     enqueue(untold, told);
                 }
+            } else if (group.isFailedUpdate()) {
+                // A failed update has several effects within seconds, which go into one message.
+                enqueue(lasting(untold, Duration.ZERO, time).isEmpty() ? List.of() : untold, told);
             } else {
                 enqueue(lasting(untold, kind == FaultKind.NO_COORDINATOR ? ELECTION_WAIT : Duration.ZERO, time), told);
             }
@@ -105,6 +108,7 @@ final class FaultTracker {
     /** A fault is told again when it turns critical, and a failover when it has finished. */
     private boolean isNews(Fault fault, Map<String, Fault> told) {
         return isWanted.test(fault)
+                && !fault.isPlanned()
                 && Stream.of(told, toldHere)
                         .map(faults -> faults.get(fault.key()))
                         .filter(Objects::nonNull)

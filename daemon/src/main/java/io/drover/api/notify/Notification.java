@@ -62,7 +62,10 @@ public record Notification(String cluster, NodeId sender, Instant at, List<Fault
 
     private static List<String> beginning(FaultGroup group) {
         List<String> lines = new ArrayList<>();
-        lines.add(FaultTitles.severity(group.isCritical()).toUpperCase(Locale.ROOT) + ": " + FaultTitles.of(group));
+        String severity = group.others().isEmpty()
+                ? FaultTitles.severity(group.lead())
+                : FaultTitles.severity(group.isCritical());
+        lines.add(severity.toUpperCase(Locale.ROOT) + ": " + FaultTitles.of(group));
         group.all().map(FaultTitles::details).forEach(lines::addAll);
         String toDo = FaultCatalog.toDo(group.lead());
         if (!toDo.isEmpty()) {

@@ -94,7 +94,7 @@ record WebhookSender(Webhook webhook, WebClient client, Secrets secrets) impleme
         faults.forEach(fault -> array.addObject()
                 .put("kind", fault.kind().label())
                 .put("subject", fault.subject())
-                .put("severity", FaultTitles.severity(fault.isCritical()))
+                .put("severity", FaultTitles.severity(fault))
                 .put("text", fault.line()));
     }
 }

@@ -90,6 +90,9 @@ public enum Cause implements Labelled {
     /** The guest's start has not completed. */
     SLOW_START,
 
+    /** A host has failed in a rolling update, or the rolling update has stopped early. */
+    UPDATE_FAILED,
+
     /** A failover is still starting VMs. */
     IN_PROGRESS,
 

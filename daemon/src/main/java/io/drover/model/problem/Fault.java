@@ -14,6 +14,7 @@ import java.util.regex.Pattern;
  * @param nodes the nodes that it affects besides its subject; for a VM, its host, and the one that it went down with
  * @param vms the VMs that it affects besides its subject
  * @param text one sentence, which may change while the fault lasts; only people read it
+ * @param isPlanned whether it is a normal part of a rolling update, of which nobody is notified
  */
 public record Fault(
         FaultKind kind,
@@ -22,7 +23,8 @@ public record Fault(
         List<NodeId> nodes,
         List<VmId> vms,
         FaultRemedy remedy,
-        String text) {
+        String text,
+        boolean isPlanned) {
     private static final int LINE_MAX = 500;
     private static final Pattern CONTROL = Pattern.compile("\\p{Cc}");
 
@@ -34,7 +36,7 @@ public record Fault(
 
     /** Creates a fault with the usual remedy of its kind. */
     public static Fault of(FaultKind kind, Object subject, String text) {
-        return new Fault(kind, subject.toString(), Cause.NONE, List.of(), List.of(), kind.usualRemedy(), text);
+        return new Fault(kind, subject.toString(), Cause.NONE, List.of(), List.of(), kind.usualRemedy(), text, false);
     }
 
     /** Creates a fault from the label of its kind. An unknown label joins the subject, so that such faults stay apart. */
@@ -50,19 +52,26 @@ public record Fault(
     }
 
     public Fault because(Cause cause) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
     }
 
     public Fault affecting(List<NodeId> nodes, List<VmId> vms) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
     }
 
     public Fault withRemedy(FaultRemedy remedy) {
-        return new Fault(kind, subject, cause, nodes, vms, remedy, text);
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
+    }
+
+    public Fault planned(boolean isPlanned) {
+        return new Fault(kind, subject, cause, nodes, vms, remedy, text, isPlanned);
     }
 
     /** Returns the severity that the status, the web UI, events and notifications all show. */
     public Severity severity() {
+        if (cause == Cause.UPDATE_FAILED) {
+            return Severity.WARNING;
+        }
         return cause == Cause.HARDWARE_FAULT ? Severity.ERROR : kind.usualSeverity();
     }
 

@@ -1,8 +1,10 @@
 package io.drover.model.problem;
 
+import io.drover.cli.output.Quantities;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterPath;
@@ -365,16 +367,26 @@ public final class FaultCatalog {
                         + (at.isBefore(now) ? ") expired at " : ") expire at ") + at);
     }
 
-    public static Fault updateMissed(NodeId node, String why) {
-        return Fault.of(FaultKind.UPDATE_MISSED, node, node + " was not updated: " + why);
+    public static Fault updateMissed(NodeId node, UpdateHistory.Miss miss) {
+        return miss.isInstalled()
+                ? Fault.of(FaultKind.UPDATE_MISSED, node, node + " does not work after its update: " + miss.why())
+                        .because(Cause.UPDATE_FAILED)
+                : Fault.of(FaultKind.UPDATE_MISSED, node, node + " was not updated: " + miss.why());
     }
 
     /** The time is the subject, so that each run is told once. */
     public static Fault maintenanceEnded(Maintenance run, Instant at) {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
+        boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         String text = "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
-                + " with " + run.counts() + "; see: drover maintenance status";
-        return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text).affecting(run.pending(), List.of());
+                + " with " + Quantities.count(run.done().size(), "host") + " updated"
+                + (isComplete
+                        ? ""
+                        : ", " + run.failed().size() + " failed, "
+                                + run.pending().size() + " left") + "; see: drover maintenance status";
+        return Fault.of(FaultKind.MAINTENANCE_ENDED, second, text)
+                .because(isComplete ? Cause.NONE : Cause.UPDATE_FAILED)
+                .affecting(run.pending(), List.of());
     }
 
     /** Says what helps a host that keeps its VMs although its agent does not answer. */
@@ -428,7 +440,10 @@ public final class FaultCatalog {
                 "if they are still needed, install new ones from 'drover certs issue' or your PKI;"
                         + " then: drover certs revoke SERIAL";
             case UPDATE_HOST ->
-                "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
+                fault.cause() == Cause.UPDATE_FAILED
+                        ? "fix the host or remove the patch; to allow rolling updates again: drover maintenance dismiss "
+                                + fault.subject()
+                        : "fix the cause, then: drover maintenance start; or accept it: drover maintenance dismiss";
             case CHOOSE_COPY ->
                 "turn off the copy that you do not want, then name the host of the other: drover vm keep "
                         + argument(subject) + " --on NODE";

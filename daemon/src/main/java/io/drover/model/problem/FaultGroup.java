@@ -48,7 +48,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
             failover.vms().forEach(vm -> ofVms.put(vm.value(), failover));
         });
         for (Fault problem : problems) {
-            if (OF_A_HOST.contains(problem.kind())) {
+            if (OF_A_HOST.contains(problem.kind()) || isFailedUpdate(problem)) {
                 ofHosts.putIfAbsent(problem.subject(), problem);
             }
             if (problem.kind() == FaultKind.NODE_DOWN || problem.kind() == FaultKind.STORAGE_LOST) {
@@ -56,10 +56,15 @@ public record FaultGroup(Fault lead, List<Fault> others) {
                 problem.vms().forEach(vm -> ofVms.putIfAbsent(vm.value(), root));
             }
         }
+        Optional<Fault> failedUpdate = problems.stream()
+                .filter(FaultGroup::isFailedUpdate)
+                .findFirst()
+                .map(failed -> ofHosts.getOrDefault(failed.subject(), failed));
         Map<String, Fault> firstAlike = new HashMap<>();
         Map<Fault, List<Fault>> byLead = new LinkedHashMap<>();
         for (Fault problem : problems) {
             Fault lead = rootOf(problem, ofHosts, ofVms)
+                    .or(() -> failedUpdate.filter(unused -> isEndOfFailedUpdate(problem)))
                     .orElseGet(() -> isOneOfMany(problem)
                             ? firstAlike.computeIfAbsent(problem.kind() + " " + problem.cause(), unused -> problem)
                             : problem);
@@ -83,16 +88,31 @@ public record FaultGroup(Fault lead, List<Fault> others) {
         return switch (problem.kind()) {
             case QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
             case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
-            case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE ->
+            case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE, WINDOWS_CLUSTER ->
                 Optional.ofNullable(ofHosts.get(problem.subject()));
             default -> Optional.empty();
         };
     }
 
+    private static boolean isFailedUpdate(Fault problem) {
+        return problem.kind() == FaultKind.MAINTENANCE_FAILED
+                || (problem.kind() == FaultKind.UPDATE_MISSED && problem.cause() == Cause.UPDATE_FAILED);
+    }
+
+    /** Whether it has a host that has failed in a rolling update. */
+    public boolean isFailedUpdate() {
+        return all().anyMatch(FaultGroup::isFailedUpdate);
+    }
+
+    private static boolean isEndOfFailedUpdate(Fault problem) {
+        return problem.kind() == FaultKind.MAINTENANCE_STOPPED
+                || (problem.kind() == FaultKind.MAINTENANCE_ENDED && problem.cause() == Cause.UPDATE_FAILED);
+    }
+
     private static boolean isOneOfMany(Fault problem) {
         return OF_A_VM.contains(problem.kind())
                 || problem.kind() == FaultKind.STALE_REGISTRATION
-                || problem.kind() == FaultKind.UPDATE_MISSED
+                || (problem.kind() == FaultKind.UPDATE_MISSED && !isFailedUpdate(problem))
                 || problem.kind() == FaultKind.PATH_BROKEN;
     }
 

@@ -1,5 +1,6 @@
 package io.drover.model.problem;
 
+import io.drover.model.event.Severity;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
 import java.util.List;
@@ -69,8 +70,10 @@ public final class FaultTitles {
             case MAINTENANCE_STOPPED -> "The rolling update has stopped";
             case MAINTENANCE_FAILED -> "The update of " + subject + " has failed";
             case UPDATE_MISSED ->
-                Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
-                        + " not updated";
+                lead.cause() == Cause.UPDATE_FAILED
+                        ? "The update of " + subject + " has failed"
+                        : Summaries.names(group.all().map(Fault::subject).toList()) + (count == 1 ? " was" : " were")
+                                + " not updated";
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
@@ -82,6 +85,12 @@ public final class FaultTitles {
     /** Returns the word for a severity in the status and in notifications. */
     public static String severity(boolean isCritical) {
         return isCritical ? "critical" : "warning";
+    }
+
+    /** Returns the word for a fault's severity in notifications. A VM that has crashed is worth a warning. */
+    public static String severity(Fault fault) {
+        boolean isGoodNews = fault.kind() == FaultKind.MAINTENANCE_ENDED && fault.severity() == Severity.INFO;
+        return isGoodNews ? "info" : severity(fault.isCritical());
     }
 
     /** Returns what a fault's sentence adds to its title, as lines. */

@@ -83,6 +83,7 @@ public final class FaultMessages {
                 .addAllNodes(names(fault.nodes()))
                 .addAllVms(names(fault.vms()))
                 .setRemedy(fault.remedy().label())
+                .setPlanned(fault.isPlanned())
                 .build();
     }
 
@@ -97,6 +98,7 @@ public final class FaultMessages {
                         message.getNodesList().stream().map(NodeId::new).toList(),
                         message.getVmsList().stream().map(VmId::new).toList())
                 .withRemedy(
-                        Labelled.find(FaultRemedy.class, message.getRemedy()).orElse(FaultRemedy.NONE));
+                        Labelled.find(FaultRemedy.class, message.getRemedy()).orElse(FaultRemedy.NONE))
+                .planned(message.getPlanned());
     }
 }

@@ -109,7 +109,8 @@ final class ClusterProblems {
         if (state.isRunnerSilent()) {
             problems.add(FaultCatalog.maintenanceStopped(run, run.runner() + " is unresponsive"));
         } else if (state.isBrokenOff()) {
-            problems.add(FaultCatalog.maintenanceStopped(run, "its process has ended, and the host is still drained"));
+            problems.add(
+                    FaultCatalog.maintenanceStopped(run, "its process has ended in the middle of that host's update"));
         } else if (state.isGivenUp() && failed.isEmpty()) {
             problems.add(FaultCatalog.maintenanceStopped(run, state.lead().note()));
         }
@@ -118,7 +119,7 @@ final class ClusterProblems {
                 .hosts()
                 .forEach((host, entry) -> entry.unresolved()
                         .filter(miss -> !failed.contains(host))
-                        .ifPresent(miss -> problems.add(FaultCatalog.updateMissed(host, miss.why()))));
+                        .ifPresent(miss -> problems.add(FaultCatalog.updateMissed(host, miss))));
         return problems;
     }
 

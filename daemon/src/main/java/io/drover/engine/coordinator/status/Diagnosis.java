@@ -69,7 +69,11 @@ public record Diagnosis(
                 .maintenanceRun()
                 .flatMap(run -> recentEnd(run, view.now()))
                 .ifPresent(news::add);
-        return new Diagnosis(quorum, Collections.unmodifiableMap(conditions), List.copyOf(problems), List.copyOf(news));
+        return new Diagnosis(
+                quorum,
+                Collections.unmodifiableMap(conditions),
+                List.copyOf(PlannedFaults.marked(problems, view)),
+                List.copyOf(news));
     }
 
     /** Returns the condition of a VM of the view. */
