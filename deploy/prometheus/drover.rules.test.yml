@@ -83,6 +83,19 @@ tests:
           - {labels: '{alertname="DroverMaintenanceFailed"}', value: 1}
           - {labels: '{alertname="DroverUpdateMissed"}', value: 1}
 
+  - name: a degraded Windows cluster fires once it has outlasted a retry
+    interval: 1m
+    input_series:
+      - {series: 'drover_problem{job="drover", instance="a", kind="windows_cluster_degraded", subject="role sql1 of WIN"}', values: 1x5}
+    promql_expr_test:
+      - expr: *firing
+        eval_time: 1m
+        exp_samples: []
+      - expr: *firing
+        eval_time: 2m
+        exp_samples:
+          - {labels: '{alertname="DroverWindowsClusterDegraded"}', value: 1}
+
   - name: expiring credentials fire
     interval: 1m
     input_series:

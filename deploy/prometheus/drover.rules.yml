@@ -321,6 +321,14 @@ groups:
           summary: 'The Windows failover cluster of node {{ $labels.subject }} needs attention'
           description: 'Run "drover status" to see the nodes, roles and volumes of that cluster.'
 
+      - alert: DroverWindowsClusterDegraded
+        expr: max by (job, subject) (drover_problem{kind="windows_cluster_degraded"})
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: 'A Windows failover cluster has lost its {{ $labels.subject }}'
+          description: 'A node is out, a role has failed, or a volume has no access. Run "drover status" to see what to do.'
+
       - alert: DroverNodeTooOld
         expr: max by (job, subject) (drover_problem{kind="node_too_old"})
         for: 5m

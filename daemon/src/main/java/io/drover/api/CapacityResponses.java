@@ -3,6 +3,7 @@ package io.drover.api;
 import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.status.QuorumView;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.problem.FailureImpact;
 import io.drover.model.vm.VmSpec;
@@ -25,6 +26,11 @@ public final class CapacityResponses {
                 .setTolerated(Math.min(byRoom, byQuorum))
                 .setToleratedByRoom(byRoom)
                 .setToleratedByQuorum(byQuorum)
+                .setQuorumUnneeded(QuorumView.isUnneeded(view))
+                .setWindowsRoles(new WindowsClusters(view)
+                        .all().stream()
+                                .mapToInt(cluster -> cluster.roles().size())
+                                .sum())
                 .setSpareHosts(view.settings().placement().spareHosts());
         worst.forEach(loss -> answer.addWorst(toProto(loss)));
         SpareCapacity.lossesOfPlaces(view)

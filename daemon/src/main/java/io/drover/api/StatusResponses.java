@@ -95,6 +95,9 @@ public final class StatusResponses {
                 .setSettings(SettingsCodec.toProto(view.settings()));
         Diagnosis diagnosis = Diagnosis.of(view, validation, vm -> since.apply("vm/" + vm));
         answer.setQuorum(toProto(diagnosis.quorum()));
+        if (QuorumView.isUnneeded(view)) {
+            answer.getQuorumBuilder().setUnneeded(true);
+        }
         RemainingVms remaining = new RemainingVms(view);
         view.nodes().values().forEach(node -> {
             NodeStatus.Builder status = node(node, view);
@@ -142,6 +145,9 @@ public final class StatusResponses {
         io.drover.proto.v1.Outlook.Builder message = io.drover.proto.v1.Outlook.newBuilder();
         outlook.obstacle().map(ObstacleCodec::toProto).ifPresent(message::setObstacle);
         outlook.estimate().map(EstimateCodec::toProto).ifPresent(message::setEstimate);
+        if (outlook.finding() == Validation.Finding.BY_WINDOWS) {
+            message.setByWindows(true);
+        }
         return message.setPossible(outlook.isPossible())
                 .setTarget(outlook.target().map(NodeId::value).orElse(""))
                 .setWhy(outlook.why())
@@ -322,6 +328,9 @@ public final class StatusResponses {
                     .map(GuestReport::message)
                     .filter(text -> !text.isEmpty())
                     .ifPresent(status::setDetail);
+        }
+        if (vm.spec().isRole()) {
+            status.setWindowsRole(true);
         }
         vm.forcedStop().ifPresent(operation -> status.setForcedStop(operation.value()));
         RemainingVms.hostOf(vm, view).map(NodeId::value).ifPresent(status::setRegisteredNode);

@@ -54,6 +54,10 @@ final class LapseTracker {
     }
 
     void poll(VmRecord vm, ClusterView view, Instant now) {
+        if (vm.spec().isRole()) {
+            pollRole(vm, view, now);
+            return;
+        }
         Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
         boolean awaitsUpdate =
                 confirmation.isEmpty() && (isFirst || isDownForHostWork()) && VmWork.isStoppedByUpdate(vm, view);
@@ -78,6 +82,24 @@ final class LapseTracker {
     /** A confirmation or a failure ends the intent. */
     private boolean isDownForHostWork() {
         return lapse.isPresent() && intent.equals(Optional.of(OutageCause.HOST_WORK));
+    }
+
+    /** Windows moves and restarts a role without Drover, so the reports count for more than the record. */
+    private void pollRole(VmRecord vm, ClusterView view, Instant now) {
+        if (isFirst) {
+            host = vm.phase().node().map(NodeId::value).orElse("");
+        }
+        Optional<VmWork.Confirmation> confirmation = RoleWork.confirmation(vm, host, view);
+        newFailure(vm, view, Optional.empty()).ifPresent(failure -> failed(failure, now));
+        if (RoleWork.isDownWith(vm, host, view) && !(isFirst && confirmation.isPresent())) {
+            change(OutageCause.HOST_LOST, host, false, now);
+        } else if (confirmation.isEmpty() && (isFirst || lapse.isPresent() || isOverdue(now))) {
+            // A shorter gap may be the end of a live migration, and Windows has yet to give its reason for any other.
+            OutageCause cause = RoleWork.lack(vm, view);
+            change(cause, host, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
+        }
+        confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));
+        isFirst = false;
     }
 
     private void noteIntent(Optional<OutageCause> found, Instant now) {

@@ -44,7 +44,8 @@ final class VmWork {
         return vm.phase() instanceof Phase.Placed placed ? confirmation(vm, placed.owner(), view) : Optional.empty();
     }
 
-    private static Optional<Confirmation> confirmation(VmRecord vm, NodeId id, ClusterView view) {
+    /** Returns the poll that shows the VM working on this host. */
+    static Optional<Confirmation> confirmation(VmRecord vm, NodeId id, ClusterView view) {
         return view.node(id)
                 .filter(host -> NodeStates.isHeard(host, view.now()))
                 .filter(host -> host.guest(vm.id())

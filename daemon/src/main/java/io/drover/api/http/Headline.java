@@ -17,11 +17,14 @@ import io.drover.proto.v1.Care;
 import io.drover.proto.v1.DesiredState;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
+import io.drover.proto.v1.VmStatus;
+import io.drover.proto.v1.WindowsClusterPart;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Sums a status up for the top of the page: how many VMs are protected, and each cause of trouble once. Pure. */
 final class Headline {
@@ -32,10 +35,22 @@ final class Headline {
 
     /**
      * Returns the numbers {@code guarded} and {@code unguarded} of the VMs that should run, the number that should be
-     * {@code off}, and the first {@code causes} of {@code problems} in all.
+     * {@code off}, and the first {@code causes} of {@code problems} in all. The {@code roles} of Windows clusters are counted
+     * apart, whether or not they are monitored.
      */
     static ObjectNode of(GetStatusResponse status) {
-        Map<Boolean, Long> wanted = status.getVmsList().stream()
+        List<VmStatus> own =
+                status.getVmsList().stream().filter(vm -> !vm.getWindowsRole()).toList();
+        long roles = Stream.concat(
+                        status.getVmsList().stream()
+                                .filter(VmStatus::getWindowsRole)
+                                .map(VmStatus::getName),
+                        status.getWindowsClustersList().stream()
+                                .flatMap(cluster -> cluster.getRolesList().stream())
+                                .map(WindowsClusterPart::getName))
+                .distinct()
+                .count();
+        Map<Boolean, Long> wanted = own.stream()
                 .filter(vm -> vm.getDesired() != DesiredState.DESIRED_STATE_OFF)
                 .collect(Collectors.partitioningBy(
                         vm -> vm.getCare() != Care.CARE_WATCHED && vm.getCare() != Care.CARE_MOVED,
@@ -50,10 +65,11 @@ final class Headline {
                 .put("unguarded", wanted.getOrDefault(false, 0L) + outside)
                 .put(
                         "off",
-                        status.getVmsList().stream()
+                        own.stream()
                                 .filter(vm -> vm.getDesired() == DesiredState.DESIRED_STATE_OFF)
                                 .count())
                 .put("outside", outside)
+                .put("roles", roles)
                 .put("problems", groups.size());
         ArrayNode causes = tree.putArray("causes");
         groups.stream().limit(CAUSES_MAX).forEach(group -> describe(group, causes.addObject()));

@@ -26,6 +26,9 @@ final class FaultTracker {
     /** How long the message about a failed host waits for the outcome of its failover. */
     private static final Duration FAILOVER_WAIT = Duration.ofMinutes(2);
 
+    /** The same for roles. Windows waits four minutes for a silent node, and the news stops waiting for it after five. */
+    private static final Duration WINDOWS_FAILOVER_WAIT = Duration.ofMinutes(6);
+
     /** An election is no news by itself: the next coordinator reports the failed host. */
     private static final Duration ELECTION_WAIT = Duration.ofSeconds(45);
 
@@ -84,12 +87,14 @@ final class FaultTracker {
             List<Fault> untold =
                     group.all().filter(fault -> isNews(fault, told)).toList();
             FaultKind kind = group.lead().kind();
-            if (kind == FaultKind.NODE_DOWN || kind == FaultKind.FAILOVER) {
+            boolean awaitsWindows = group.all().anyMatch(fault -> fault.cause() == Cause.WINDOWS_FAILOVER);
+            if (kind == FaultKind.NODE_DOWN || kind == FaultKind.FAILOVER || awaitsWindows) {
                 // All that follows from a failed host goes into one message.
                 Duration least = mayFailOver && group.all().anyMatch(FaultTracker::isFailingOver)
                         ? FAILOVER_WAIT
                         : Duration.ZERO;
-                if (lasting(untold, least, time).isEmpty()) {
+                if (lasting(untold, awaitsWindows ? WINDOWS_FAILOVER_WAIT : least, time)
+                        .isEmpty()) {
                     awaitsFailover |= !untold.isEmpty();
                 } else {
                     enqueue(untold, told);
@@ -113,7 +118,8 @@ final class FaultTracker {
                         .map(faults -> faults.get(fault.key()))
                         .filter(Objects::nonNull)
                         .allMatch(before -> (fault.isCritical() && !before.isCritical())
-                                || (before.cause() == Cause.IN_PROGRESS && fault.cause() != Cause.IN_PROGRESS));
+                                || (before.cause().isInProgress()
+                                        && !fault.cause().isInProgress()));
     }
 
     private List<Fault> gone(List<Fault> seen, Map<String, Fault> told) {

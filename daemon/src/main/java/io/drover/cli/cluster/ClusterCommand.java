@@ -76,7 +76,10 @@ public final class ClusterCommand {
             if (hosts.isEmpty()) {
                 super.whatNext(client, status);
             }
-            if (hosts.size() == 1 && witness == null && status.getNodesCount() < 2) {
+            if (hosts.size() == 1
+                    && witness == null
+                    && status.getNodesCount() < 2
+                    && !status.getQuorum().getUnneeded()) {
                 program().warn(FaultCatalog.NO_WITNESS);
             }
             for (String other : others()) {

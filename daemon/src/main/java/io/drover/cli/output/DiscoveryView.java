@@ -1,6 +1,7 @@
 package io.drover.cli.output;
 
 import io.drover.proto.v1.DiscoveredVm;
+import io.drover.proto.v1.Manager;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -30,7 +31,7 @@ public final class DiscoveryView {
                     StateLabels.of(vm.getManager()),
                     vm.getGuestName(),
                     bestCare(vm),
-                    vm.getObstacle());
+                    because(vm));
         }
         return table.isEmpty() ? List.of("no VM was found") : table.lines(colours);
     }
@@ -49,7 +50,7 @@ public final class DiscoveryView {
             details.line("node", vm.getNode());
             details.line("state", StateLabels.of(vm.getState()));
             details.line("manager", StateLabels.of(vm.getManager()));
-            details.line("best care", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + vm.getObstacle()));
+            details.line("best care", bestCare(vm) + (vm.getObstacle().isEmpty() ? "" : ": " + because(vm)));
             details.line("memory", vm.getMemory() == 0 ? "" : Quantities.bytes(vm.getMemory()));
             details.line("processors", vm.getCpus() == 0 ? "" : Integer.toUnsignedString(vm.getCpus()));
             vm.getDisksList().forEach(disk -> details.line("disk", disk.getPath()));
@@ -70,6 +71,10 @@ public final class DiscoveryView {
 
     private static String unlessItsName(DiscoveredVm vm, String name) {
         return name.equals(vm.getName()) ? "" : name;
+    }
+
+    private static String because(DiscoveredVm vm) {
+        return vm.getObstacle() + (vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER ? ", which fails it over" : "");
     }
 
     private static String bestCare(DiscoveredVm vm) {

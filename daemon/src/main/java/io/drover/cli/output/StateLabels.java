@@ -10,6 +10,7 @@ import io.drover.proto.v1.LeaseState;
 import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.OperationRecord;
 import io.drover.proto.v1.OperationState;
+import io.drover.proto.v1.Outlook;
 import io.drover.proto.v1.Severity;
 import io.drover.proto.v1.StepState;
 import io.drover.proto.v1.VmState;
@@ -170,5 +171,10 @@ public final class StateLabels {
 
     private static Table.Cell cell(ProtocolMessageEnum value, Colour colour) {
         return new Table.Cell(of(value), colour);
+    }
+
+    /** Says how a failover that is possible would go. */
+    public static String failover(Outlook outlook) {
+        return outlook.getByWindows() ? "by Windows" : "to " + outlook.getTarget();
     }
 }

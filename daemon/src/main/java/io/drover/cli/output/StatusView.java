@@ -98,7 +98,7 @@ public final class StatusView {
                     StateLabels.lease(node.getLease()),
                     node.getVoter() ? (node.getWitness() ? "witness" : "yes") : "no",
                     node.hasHeardAgo() ? Quantities.age(node.getHeardAgo()) : "",
-                    node.getWitness() ? "" : node.getVmsCount(),
+                    node.getWitness() ? "" : vmCount(node),
                     known ? Quantities.percent(node.getCpuLoad()) : "",
                     known
                             ? Quantities.share(node.getMemoryTotal() - node.getMemoryAvailable(), node.getMemoryTotal())
@@ -106,6 +106,13 @@ public final class StatusView {
                     toldAbove.contains(node.getName()) ? "see above" : node.getMessage());
         }
         return table.lines(colours);
+    }
+
+    /** Counts a role once, whether or not it is monitored. */
+    private static long vmCount(NodeStatus node) {
+        return Stream.concat(node.getVmsList().stream(), node.getWindows().getRolesList().stream())
+                .distinct()
+                .count();
     }
 
     /** Renders one row per VM. */
@@ -139,7 +146,7 @@ public final class StatusView {
 
     private static String message(VmStatus vm) {
         String protection = switch (vm.getCare()) {
-            case CARE_WATCHED -> "monitor only";
+            case CARE_WATCHED -> vm.getWindowsRole() ? "monitor only, Windows fails it over" : "monitor only";
             case CARE_MOVED -> "migration only";
             default -> "";
         };
@@ -162,6 +169,7 @@ public final class StatusView {
         lines.add(line(
                 "vms",
                 counts(status.getVmsList().stream().map(VmStatus::getState).toList())));
+        status.getWindowsClustersList().forEach(windows -> lines.add(line("windows", WindowsView.summary(windows))));
         for (NodeStatus node : status.getNodesList()) {
             if (node.getOtherVmsCount() > 0) {
                 boolean isSilent = node.getState() == NodeState.NODE_STATE_DOWN
@@ -251,8 +259,11 @@ public final class StatusView {
 
     private String voters(QuorumStatus quorum) {
         String answering = quorum.getAlive() + " of " + quorum.getVotersCount() + " answer";
-        Colour colour = quorum.getSpare() < 0 ? Colour.RED : quorum.getSpare() == 0 ? Colour.YELLOW : Colour.GREEN;
+        boolean isTight =
+                quorum.getSpare() == 0 && !(quorum.getUnneeded() && quorum.getAlive() == quorum.getVotersCount());
+        Colour colour = quorum.getSpare() < 0 ? Colour.RED : isTight ? Colour.YELLOW : Colour.GREEN;
         return colour.paint(answering, colours) + ", " + quorum.getMajority() + " needed"
+                + (quorum.getUnneeded() ? "; no VM depends on them" : "")
                 + (quorum.getChange().isEmpty() ? "" : "; next: " + quorum.getChange());
     }
 

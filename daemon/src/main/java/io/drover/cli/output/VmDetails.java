@@ -44,7 +44,7 @@ public final class VmDetails {
             Outlook outlook = vm.getFailover();
             details.line(
                     "failover",
-                    outlook.getPossible() ? "to " + outlook.getTarget() : "not possible: " + outlook.getWhy());
+                    outlook.getPossible() ? StateLabels.failover(outlook) : "not possible: " + outlook.getWhy());
             details.line("failover time", outlook.hasEstimate() ? EstimateView.summary(outlook.getEstimate()) : "");
         }
         if (vm.hasReplication()) {

@@ -2,11 +2,32 @@ package io.drover.cli.output;
 
 import io.drover.proto.v1.WindowsCluster;
 import io.drover.proto.v1.WindowsClusterPart;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** A Windows failover cluster that nodes belong to. */
-final class WindowsView {
+public final class WindowsView {
     private WindowsView() {}
+
+    /** Sums a cluster up in one line. */
+    public static String summary(WindowsCluster cluster) {
+        String roles = cluster.getRolesCount() == 0
+                ? "no roles"
+                : Quantities.count(cluster.getRolesCount(), "role") + " (" + states(cluster.getRolesList())
+                        + "), which Windows fails over";
+        return cluster.getName() + ": " + Quantities.count(cluster.getNodesCount(), "node") + " ("
+                + states(cluster.getNodesList()) + "), " + roles;
+    }
+
+    private static String states(List<WindowsClusterPart> parts) {
+        return parts.stream()
+                .collect(Collectors.groupingBy(WindowsClusterPart::getState, LinkedHashMap::new, Collectors.counting()))
+                .entrySet()
+                .stream()
+                .map(count -> count.getValue() + " " + count.getKey())
+                .collect(Collectors.joining(", "));
+    }
 
     /** Renders one row for each of its nodes, volumes and roles. */
     static List<String> lines(WindowsCluster cluster, boolean colours) {

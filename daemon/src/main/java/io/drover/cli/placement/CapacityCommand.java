@@ -35,6 +35,14 @@ public final class CapacityCommand extends BaseCommand.Client {
     private List<String> lines(GetCapacityResponse answer) {
         boolean colours = program().printer().colours();
         List<String> lines = new ArrayList<>();
+        if (answer.getWindowsRoles() > 0) {
+            lines.add("Windows fails over " + Quantities.count(answer.getWindowsRoles(), "role")
+                    + ", by its own quorum and placement; Drover does not check that they would fit");
+        }
+        if (answer.getQuorumUnneeded() && answer.getSpareHosts() == 0) {
+            lines.add("no VM depends on Drover's quorum or spare capacity");
+            return lines;
+        }
         lines.add(Quantities.count(answer.getTolerated(), "host") + " may fail at once: the spare capacity covers "
                 + answer.getToleratedByRoom() + ", and the quorum tolerates " + answer.getToleratedByQuorum()
                 + "; placement.spareHosts is " + answer.getSpareHosts());

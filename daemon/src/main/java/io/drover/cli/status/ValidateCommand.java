@@ -15,7 +15,9 @@ import io.drover.cli.output.Quantities;
 import io.drover.cli.output.RecoveryView;
 import io.drover.cli.output.RehearsalView;
 import io.drover.cli.output.ReplicationView;
+import io.drover.cli.output.StateLabels;
 import io.drover.cli.output.Table;
+import io.drover.cli.output.WindowsView;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.Labelled;
@@ -57,10 +59,14 @@ import picocli.CommandLine.Parameters;
             "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica,"
                     + " and which VMs could be recovered from their replicas.",
             "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a"
-                    + " fencing device fails its test, replication is failing or unknown, or no VM would"
+                    + " fencing device fails its test, replication is failing or unknown, a Windows failover cluster has a problem, or no VM would"
                     + " start after a power failure."
         })
 public final class ValidateCommand extends BaseCommand.Client {
+    private static final Set<FaultKind> DECISIVE = Set.of(FaultKind.FENCING_DEVICE, FaultKind.NO_COLD_START);
+    private static final Set<FaultKind> OF_WINDOWS =
+            Set.of(FaultKind.WINDOWS_CLUSTER, FaultKind.WINDOWS_CLUSTER_DEGRADED);
+
     @Parameters(paramLabel = "VM", description = "Check only these VMs, and skip the host checks.")
     private List<String> names = List.of();
 
@@ -92,7 +98,7 @@ public final class ValidateCommand extends BaseCommand.Client {
         }
         List<String> problems = FaultMessages.problems(status)
                 .filter(problem ->
-                        problem.kind() == FaultKind.FENCING_DEVICE || problem.kind() == FaultKind.NO_COLD_START)
+                        DECISIVE.contains(problem.kind()) || (names.isEmpty() && OF_WINDOWS.contains(problem.kind())))
                 .map(Fault::text)
                 .toList();
         List<RehearsalResult> rehearsals = names.isEmpty() ? rehearsals(client) : List.of();
@@ -101,7 +107,7 @@ public final class ValidateCommand extends BaseCommand.Client {
                 .printer()
                 .print(
                         () -> tree(vms, hosts, problems, rehearsals, advice),
-                        () -> lines(vms, hosts, problems, rehearsals, advice, Quantities.instant(status.getAt())));
+                        () -> lines(vms, hosts, problems, rehearsals, advice, status));
         boolean isWell = vms.stream().noneMatch(this::isUnsafe)
                 && vms.stream()
                         .filter(VmStatus::hasReplication)
@@ -185,7 +191,8 @@ public final class ValidateCommand extends BaseCommand.Client {
             List<String> problems,
             List<RehearsalResult> rehearsals,
             List<FailoverAdvice> advice,
-            Instant now) {
+            GetStatusResponse status) {
+        Instant now = Quantities.instant(status.getAt());
         Table ofVms = new Table()
                 .column("VM")
                 .column("NODE")
@@ -196,7 +203,7 @@ public final class ValidateCommand extends BaseCommand.Client {
             ofVms.row(
                     vm.getName(),
                     VmHosts.of(vm),
-                    vm.hasFailover() ? answer(outlook, "to " + outlook.getTarget()) : "",
+                    vm.hasFailover() ? answer(outlook, StateLabels.failover(outlook)) : "",
                     vm.hasFailover()
                             ? outlook.getWhy()
                             : "the VM is " + ProtoWords.of(vm.getState()).toLowerCase(Locale.ROOT));
@@ -206,7 +213,13 @@ public final class ValidateCommand extends BaseCommand.Client {
                 host.getName(), answer(host.getDrain(), "yes"), host.getDrain().getWhy()));
         long safe = vms.stream().filter(vm -> vm.getFailover().getPossible()).count();
         List<String> lines = new ArrayList<>();
-        lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would fail over if their host failed now");
+        if (!vms.isEmpty() || status.getWindowsClustersCount() == 0) {
+            lines.add(safe + " of " + Quantities.count(vms.size(), "VM") + " would fail over if their host failed now");
+        }
+        if (names.isEmpty()) {
+            status.getWindowsClustersList()
+                    .forEach(windows -> lines.add("Windows cluster " + WindowsView.summary(windows)));
+        }
         for (Table table : List.of(ofVms, ofHosts)) {
             if (!table.isEmpty()) {
                 lines.add("");

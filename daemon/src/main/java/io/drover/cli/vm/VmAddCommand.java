@@ -57,7 +57,8 @@ final class VmAddCommand extends WriteCommand {
 
     @Option(
             names = "--all",
-            description = "Add all VMs on the hosts, except replicas, copies and roles of a Windows failover cluster.")
+            description =
+                    "Add all VMs on the hosts, except replicas, copies and roles of a Windows failover cluster. With --care watched, the roles are added too, and all these VMs are monitor only.")
     private boolean all;
 
     @Mixin
@@ -79,10 +80,24 @@ final class VmAddCommand extends WriteCommand {
         List<AddVmRequest> requests = given.hasPattern() ? List.of() : named(described, client);
         warn(described, client);
         VmBatch batch = new VmBatch(this, client);
-        if (given.hasPattern()) {
-            return batch.addDiscovered(described.get(0).request(), found -> all ? name -> true : given.among(found));
+        ExitCode code = given.hasPattern()
+                ? batch.addDiscovered(described.get(0).request(), found -> all ? name -> true : given.among(found))
+                : requests.size() == 1 ? addOne(client, requests.get(0)) : batch.add(requests);
+        if (isPairWithoutWitness(status(client)) && status(client).getQuorum().getUnneeded()) {
+            // Only now is it known whether one of the VMs needs the quorum.
+            warnOfWitness(client.status());
         }
-        return requests.size() == 1 ? addOne(client, requests.get(0)) : batch.add(requests);
+        return code;
+    }
+
+    private static boolean isPairWithoutWitness(GetStatusResponse cluster) {
+        return cluster.getNodesCount() == 2 && cluster.getNodesList().stream().noneMatch(NodeStatus::getWitness);
+    }
+
+    private void warnOfWitness(GetStatusResponse cluster) {
+        if (isPairWithoutWitness(cluster) && !cluster.getQuorum().getUnneeded()) {
+            program().warn(FaultCatalog.NO_WITNESS);
+        }
     }
 
     private List<AddVmRequest> named(List<VmOptions.Described> described, ClusterClient client) {
@@ -164,9 +179,7 @@ final class VmAddCommand extends WriteCommand {
             owners.addAll(entry.request().getSpec().getPreferredOwnersList());
         }
         List<NodeStatus> members = status(client).getNodesList();
-        if (members.size() == 2 && members.stream().noneMatch(NodeStatus::getWitness)) {
-            program().warn(FaultCatalog.NO_WITNESS);
-        }
+        warnOfWitness(status(client));
         List<String> nodes = members.stream().map(NodeStatus::getName).toList();
         owners.stream()
                 .filter(owner ->

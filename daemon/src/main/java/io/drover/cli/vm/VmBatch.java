@@ -163,7 +163,8 @@ final class VmBatch {
         }
         boolean wantsRoles = template.getTakeOver() || template.getSpec().getCare() == Care.CARE_WATCHED;
         return vm.getManager() == Manager.MANAGER_WINDOWS_CLUSTER && !wantsRoles
-                ? Optional.of(vm.getObstacle() + "; see --care watched and --take-over")
+                ? Optional.of(vm.getObstacle()
+                        + ", which fails it over; to monitor it: --care watched; to adopt it: --take-over")
                 : Optional.empty();
     }
 

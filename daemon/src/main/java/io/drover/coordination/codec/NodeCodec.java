@@ -14,6 +14,7 @@ import io.drover.model.node.ProofKind;
 import io.drover.model.node.UnmanagedGuests;
 import io.drover.model.vm.Assignment;
 import io.drover.model.vm.Assignments;
+import io.drover.model.windows.WindowsNotes;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.AssignmentsRecord;
 import io.drover.proto.v1.FencingDetails;
@@ -76,6 +77,9 @@ public final class NodeCodec {
                     .setComputer(node.host().computer())
                     .addAllEndpoints(toProto(node.host().endpoints()));
         }
+        if (!node.windows().equals(WindowsNotes.NONE)) {
+            message.setWindows(WindowsNotesCodec.toProto(node.windows()));
+        }
         if (node.isVoteChosen()) {
             message.setVoteChosen(true);
         }
@@ -127,7 +131,8 @@ public final class NodeCodec {
                         : Optional.empty(),
                 new HostIdentity(
                         message.getHost().getComputer(),
-                        fromProto(message.getHost().getEndpointsList())));
+                        fromProto(message.getHost().getEndpointsList())),
+                WindowsNotesCodec.fromProto(message.getWindows()));
     }
 
     public static List<io.drover.proto.v1.HostEndpoint> toProto(List<HostEndpoint> endpoints) {

@@ -99,11 +99,29 @@ final class OutsideActs {
         }
     }
 
+    /** Tells of a VM that somebody has created or brought here, as soon as it is known not to be a role. */
+    static void tellIfNew(CoreState core, TrackedVm vm) {
+        if (vm.isToBeAnnounced && !vm.mayBeRole(core)) {
+            vm.isToBeAnnounced = false;
+            if (vm.isNewcomer()) {
+                core.tell(
+                        Severity.INFO,
+                        EventKind.VM_APPEARED,
+                        vm.id,
+                        "is new on " + core.self + ", and not highly available; to add it: drover vm add "
+                                + vm.id.argument());
+            }
+        }
+    }
+
     /** A placed VM that vanishes changes its record, and that is told. */
     private static void tellIfDeleted(CoreState core, TrackedVm vm) {
         boolean restedHere =
                 vm.record() != null && vm.record().record().phase().equals(new Phase.Stopped(Optional.of(core.self)));
-        if (core.hasRegistrations && restedHere && vm.presence.hasVanished()) {
+        if (core.hasRegistrations
+                && restedHere
+                && vm.presence.hasVanished()
+                && !vm.seenRecord().record().spec().isRole()) {
             core.tell(
                     Severity.WARNING,
                     EventKind.VM_VANISHED,
@@ -233,7 +251,10 @@ final class OutsideActs {
         if (vm.presence.hasVanished() && core.followsOthers()) {
             return store(
                     record.takenAwayFrom(core.self, vm.presence.wentWhileOff()),
-                    "has gone from " + core.self + ": somebody has moved or removed it");
+                    "has gone from " + core.self
+                            + (record.spec().isRole()
+                                    ? ", as its Windows cluster has decided"
+                                    : ": somebody has moved or removed it"));
         }
         if (record.has(Kind.FOUND)) {
             return answerFinder(vm, record);

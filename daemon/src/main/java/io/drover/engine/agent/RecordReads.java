@@ -1,7 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.event.EventKind;
-import io.drover.model.event.Severity;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -103,14 +101,7 @@ final class RecordReads {
         } else if (vm.known.isRemoved() || isToBeLetGo(vm)) {
             vm.known.removed(id);
         } else {
-            if (vm.known.isUnknown() && vm.isNewcomer() && !clustered.isExpected(vm.id)) {
-                core.tell(
-                        Severity.INFO,
-                        EventKind.VM_APPEARED,
-                        vm.id,
-                        "is new on " + core.self + ", and not highly available; to add it: drover vm add "
-                                + vm.id.argument());
-            }
+            vm.isToBeAnnounced |= vm.known.isUnknown() && vm.isNewcomer() && !clustered.isExpected(vm.id);
             clustered.hasNoRecord(vm);
         }
     }

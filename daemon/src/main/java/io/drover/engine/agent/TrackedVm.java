@@ -8,6 +8,7 @@ import io.drover.model.report.GuestWait;
 import io.drover.model.report.HostedVm;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
+import io.drover.model.vm.MobilityLimit;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.ScratchNames;
 import io.drover.model.vm.Vitals;
@@ -67,6 +68,9 @@ final class TrackedVm {
 
     /** A recovery is waiting, so even a poll that shows no change has the VM evaluated. */
     boolean isEvaluatedAtEachPoll;
+
+    /** Whether it is a newcomer that has not been told of yet. */
+    boolean isToBeAnnounced;
 
     /** Whether this core has started the guest, or seen it run. */
     boolean hasRun;
@@ -196,6 +200,13 @@ final class TrackedVm {
                 // A stale registration that has just been told from its VM is only new under this name.
                 && !id.isQualifiedBy(guest().hypervisorId())
                 && !ScratchNames.isVm(id.value());
+    }
+
+    /** Returns whether a Windows failover cluster manages the guest, or may do so because no survey has described it yet. */
+    boolean mayBeRole(CoreState core) {
+        return definition == null
+                ? core.hasRegistrations
+                : definition.traits().mobilityLimits().contains(MobilityLimit.ROLE);
     }
 
     /** Returns whether the VM no longer needs tracking. */

@@ -93,6 +93,7 @@ final class VmReconciler {
     private void evaluate(TrackedVm vm) {
         vm.beginEvaluation();
         closing.review(vm);
+        OutsideActs.tellIfNew(core, vm);
         if (vm.record() != null) {
             clustered.follow(vm);
         }

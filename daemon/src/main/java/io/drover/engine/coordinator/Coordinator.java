@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.failover.HostIdentities;
 import io.drover.engine.coordinator.failover.LeaseChanges;
 import io.drover.engine.coordinator.failover.PowerCycles;
 import io.drover.engine.coordinator.failover.Quarantine;
+import io.drover.engine.coordinator.failover.RoleNotes;
 import io.drover.engine.coordinator.failover.SafeMode;
 import io.drover.engine.coordinator.failover.UnmanagedGuestNotes;
 import io.drover.engine.coordinator.failover.VoterSpread;
@@ -113,6 +114,7 @@ public final class Coordinator {
         // Last, so that they do not move the round's other node writes earlier.
         UnmanagedGuestNotes.advance(round);
         HostIdentities.advance(round);
+        RoleNotes.advance(round);
         OperationHistory.forgetOld(round);
         return round.proposals();
     }

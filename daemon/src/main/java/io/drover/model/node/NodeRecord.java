@@ -7,6 +7,7 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.settings.Integration;
 import io.drover.model.settings.IntegrationType;
 import io.drover.model.settings.Integrations;
+import io.drover.model.windows.WindowsNotes;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.time.Instant;
@@ -45,6 +46,7 @@ import java.util.Optional;
  * @param proof the kind of {@code fencingProof}
  * @param powerOffRequestedAt when an administrator asked to fence this incarnation
  * @param host what its agent has last reported about its host
+ * @param windows its roles in a Windows failover cluster
  */
 @RecordBuilder
 public record NodeRecord(
@@ -75,7 +77,8 @@ public record NodeRecord(
         Optional<PowerCycle> powerCycle,
         ProofKind proof,
         Optional<Instant> powerOffRequestedAt,
-        HostIdentity host) {
+        HostIdentity host,
+        WindowsNotes windows) {
 
     /** No agent announces a longer absence, so a longer one indicates a wrong clock. */
     private static final Duration LONGEST_ABSENCE = Duration.ofMinutes(5);
@@ -129,7 +132,8 @@ public record NodeRecord(
                 Optional.empty(),
                 ProofKind.NONE,
                 Optional.empty(),
-                HostIdentity.UNKNOWN);
+                HostIdentity.UNKNOWN,
+                WindowsNotes.NONE);
     }
 
     /** A witness before it first joins. */
@@ -220,6 +224,10 @@ public record NodeRecord(
 
     public NodeRecord withWindowsPause(Optional<OperationId> operation) {
         return NodeRecordBuilder.builder(this).windowsPause(operation).build();
+    }
+
+    public NodeRecord withWindows(WindowsNotes notes) {
+        return NodeRecordBuilder.builder(this).windows(notes).build();
     }
 
     public NodeRecord withPowerCycle(Optional<PowerCycle> cycle) {

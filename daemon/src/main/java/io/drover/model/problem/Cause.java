@@ -96,6 +96,23 @@ public enum Cause implements Labelled {
     /** A failover is still starting VMs. */
     IN_PROGRESS,
 
+    /** A Windows cluster has yet to fail roles over, which can take four minutes. */
+    WINDOWS_FAILOVER,
+
+    /** A node takes no part in its Windows cluster. */
+    WINDOWS_NODE_OUT,
+
+    /** Windows could not start a role, or keep it running. */
+    ROLE_FAILED,
+
+    /** A Cluster Shared Volume cannot be read or written. */
+    VOLUME_WITHOUT_ACCESS,
+
     /** The list of problems is cut short here. */
-    TOO_MANY
+    TOO_MANY;
+
+    /** Whether the outcome of a failover is still to come. */
+    public boolean isInProgress() {
+        return this == IN_PROGRESS || this == WINDOWS_FAILOVER;
+    }
 }

@@ -3,6 +3,9 @@ package io.drover.model.problem;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.Summaries;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -20,29 +23,52 @@ public record FailoverOutcome(
         SortedMap<NodeId, List<VmId>> restarted, List<VmId> starting, List<VmId> down, List<VmId> unknown) {
     private static final int NAMES_MAX = 50;
 
-    List<VmId> notRunning() {
-        return Stream.of(down, starting, unknown).flatMap(List::stream).toList();
+    /** The host had none. */
+    public static final FailoverOutcome NONE =
+            new FailoverOutcome(Collections.emptySortedMap(), List.of(), List.of(), List.of());
+
+    Stream<VmId> notRunning() {
+        return Stream.of(down, starting, unknown).flatMap(List::stream);
     }
 
-    /** Returns a clause with the numbers, followed by clauses with the names. */
-    String text() {
-        int running = restarted.values().stream().mapToInt(List::size).sum();
-        StringBuilder numbers = new StringBuilder(running + (running == 1 ? " VM" : " VMs") + " restarted");
-        StringBuilder names = new StringBuilder();
-        for (var part : List.of(
-                Map.entry("still down", down),
-                Map.entry("not started yet", starting),
-                Map.entry("in an unknown state", unknown))) {
-            if (!part.getValue().isEmpty()) {
-                numbers.append(", " + part.getValue().size() + " " + part.getKey());
-                names.append(clause(part.getKey(), part.getValue()));
-            }
+    /** Returns a clause with the numbers, followed by clauses with the names. Takes Drover's own VMs, and the roles. */
+    static String text(FailoverOutcome vms, FailoverOutcome roles) {
+        List<String> numbers = new ArrayList<>();
+        if (!vms.equals(NONE) || roles.equals(NONE)) {
+            numbers.add(vms.running() + (vms.running() == 1 ? " VM" : " VMs") + " restarted");
+            vms.others().forEach(part -> numbers.add(part.getValue().size() + " " + part.getKey()));
         }
-        restarted.forEach((host, vms) -> names.append(clause("now running on " + host, vms)));
-        return numbers.append(names).toString();
+        if (roles.running() > 0) {
+            numbers.add("Windows restarted " + roleCount(roles.running()));
+        }
+        roles.others().forEach(part -> numbers.add(roleCount(part.getValue().size()) + " " + part.getKey()));
+
+        Map<String, List<VmId>> names = new LinkedHashMap<>();
+        Stream<Map.Entry<String, List<VmId>>> byHost = Stream.of(vms, roles)
+                .flatMap(outcome -> outcome.restarted.entrySet().stream())
+                .sorted(Map.Entry.comparingByKey())
+                .map(host -> Map.entry("now running on " + host.getKey(), host.getValue()));
+        Stream.concat(Stream.concat(vms.others(), roles.others()), byHost)
+                .forEach(part -> names.computeIfAbsent(part.getKey(), unused -> new ArrayList<>())
+                        .addAll(part.getValue()));
+        StringBuilder text = new StringBuilder(String.join(", ", numbers));
+        names.forEach((label, named) -> text.append("; " + label + ": " + Summaries.names(named, NAMES_MAX)));
+        return text.toString();
     }
 
-    private static String clause(String label, List<VmId> vms) {
-        return "; " + label + ": " + Summaries.names(vms, NAMES_MAX);
+    private int running() {
+        return restarted.values().stream().mapToInt(List::size).sum();
+    }
+
+    private Stream<Map.Entry<String, List<VmId>>> others() {
+        return Stream.of(
+                        Map.entry("still down", down),
+                        Map.entry("not started yet", starting),
+                        Map.entry("in an unknown state", unknown))
+                .filter(part -> !part.getValue().isEmpty());
+    }
+
+    private static String roleCount(int count) {
+        return count + (count == 1 ? " role" : " roles");
     }
 }

@@ -69,10 +69,11 @@ public record Fault(
 
     /** Returns the severity that the status, the web UI, events and notifications all show. */
     public Severity severity() {
-        if (cause == Cause.UPDATE_FAILED) {
-            return Severity.WARNING;
-        }
-        return cause == Cause.HARDWARE_FAULT ? Severity.ERROR : kind.usualSeverity();
+        return switch (cause) {
+            case HARDWARE_FAULT, ROLE_FAILED, VOLUME_WITHOUT_ACCESS -> Severity.ERROR;
+            case UPDATE_FAILED -> Severity.WARNING;
+            default -> kind.usualSeverity();
+        };
     }
 
     /** Whether VMs are down, are about to be, or would not be restarted. */

@@ -40,6 +40,9 @@ public final class FaultCatalog {
                     + " pause its own highly available VMs and start none. Add a witness on any third machine:"
                     + " drover node token NAME";
 
+    /** The command that makes all roles of Windows clusters monitor only. */
+    public static final String MONITOR_ROLES = "drover vm add --all --care watched";
+
     /** What to do about a host on which Hyper-V may start VMs that have failed over to their replicas. */
     public static final String KEEP_OLD_COPIES_OFF = "disconnect that host from the network before you switch it on,"
             + " then run there for each such VM: Stop-VM -TurnOff, and Set-VM -AutomaticStartAction Nothing";
@@ -338,11 +341,19 @@ public final class FaultCatalog {
 
     /** The time is part of the subject, so that each failover is told once. */
     public static Fault failover(NodeId host, boolean isStillDown, Instant at, FailoverOutcome outcome) {
-        String text = host + (isStillDown ? " is down: " : " was down: ") + outcome.text();
+        return failover(host, isStillDown ? FailedHost.DOWN : FailedHost.BACK, at, outcome, FailoverOutcome.NONE);
+    }
+
+    /** Also tells what has become of the host's roles in a Windows cluster. */
+    public static Fault failover(NodeId host, FailedHost now, Instant at, FailoverOutcome vms, FailoverOutcome roles) {
+        String text = host + " " + now.text() + ": " + FailoverOutcome.text(vms, roles);
+        Cause ofVms = vms.starting().isEmpty() ? Cause.NONE : Cause.IN_PROGRESS;
         return Fault.of(FaultKind.FAILOVER, host + "@" + at.truncatedTo(ChronoUnit.SECONDS), text)
-                .because(outcome.starting().isEmpty() ? Cause.NONE : Cause.IN_PROGRESS)
-                .affecting(List.of(host), outcome.notRunning())
-                .withRemedy(isStillDown ? FaultRemedy.START_HOST : FaultRemedy.NONE);
+                .because(roles.starting().isEmpty() ? ofVms : Cause.WINDOWS_FAILOVER)
+                .affecting(
+                        List.of(host),
+                        Stream.concat(vms.notRunning(), roles.notRunning()).toList())
+                .withRemedy(now.remedy());
     }
 
     public static Fault maintenanceStopped(Maintenance run, String why) {
@@ -434,6 +445,12 @@ public final class FaultCatalog {
             case GRANT_ACCESS -> GRANT_ACCESS;
             case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
+            case CHECK_WINDOWS_NODE ->
+                "check that the host is on, and see in its System event log why its cluster service is not running; then, on that host: Start-ClusterNode";
+            case START_ROLE ->
+                "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
+            case CHECK_VOLUME ->
+                "check the storage and the paths to it; to see each node's access: Get-ClusterSharedVolumeState";
             case RESUME_MAINTENANCE ->
                 "to continue: drover maintenance resume; to end the rolling update: drover maintenance cancel";
             case RENEW_CREDENTIALS ->

@@ -90,6 +90,11 @@ public record FaultGroup(Fault lead, List<Fault> others) {
             case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
             case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE, WINDOWS_CLUSTER ->
                 Optional.ofNullable(ofHosts.get(problem.subject()));
+            case WINDOWS_CLUSTER_DEGRADED ->
+                ofItsNodes.or(() -> problem.vms().stream()
+                        .map(vm -> ofVms.get(vm.value()))
+                        .filter(Objects::nonNull)
+                        .findFirst());
             default -> Optional.empty();
         };
     }
@@ -111,6 +116,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
 
     private static boolean isOneOfMany(Fault problem) {
         return OF_A_VM.contains(problem.kind())
+                || problem.cause() == Cause.ROLE_FAILED
                 || problem.kind() == FaultKind.STALE_REGISTRATION
                 || (problem.kind() == FaultKind.UPDATE_MISSED && !isFailedUpdate(problem))
                 || problem.kind() == FaultKind.PATH_BROKEN;

@@ -45,6 +45,15 @@ public enum FaultRemedy implements Labelled {
     /** Check the configuration of the fencing device. */
     CHECK_DEVICE,
 
+    /** Check that a node of a Windows cluster is on, and that its cluster service runs. */
+    CHECK_WINDOWS_NODE,
+
+    /** Find out why a role of a Windows cluster has failed, and start it. */
+    START_ROLE,
+
+    /** Check the storage behind a Cluster Shared Volume. */
+    CHECK_VOLUME,
+
     /** Install a newer release. */
     UPGRADE,
 

@@ -76,6 +76,7 @@ public final class FaultTitles {
                                 + " not updated";
             case CREDENTIALS_EXPIRING -> "The credentials of " + subject + " must be renewed";
             case WINDOWS_CLUSTER -> "The Windows cluster of " + subject + " needs attention";
+            case WINDOWS_CLUSTER_DEGRADED -> WindowsFaults.title(lead, count);
             case UNREADABLE_RECORD -> "A record in the cluster database cannot be read";
             case VM_RESTARTED -> subject + " failed and was restarted";
             case FAILOVER, MAINTENANCE_ENDED, OTHER -> clauses(lead).get(0);

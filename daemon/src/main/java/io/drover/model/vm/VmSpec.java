@@ -242,6 +242,11 @@ public record VmSpec(
         return isProtected() && priority != Priority.NO_AUTO_START;
     }
 
+    /** Whether it is a role of a Windows failover cluster, which moves it and fails it over. */
+    public boolean isRole() {
+        return traits.mobilityLimits().contains(MobilityLimit.ROLE);
+    }
+
     public boolean isWatched() {
         return degree() == ProtectionLevel.WATCHED;
     }

@@ -1,5 +1,6 @@
 package io.drover.model.windows;
 
+import io.drover.model.VmId;
 import io.drover.model.text.Printable;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.util.List;
@@ -38,7 +39,12 @@ public record WindowsCluster(
      * @param group the role's name in the Windows cluster, which is the same on every host
      * @param owner the node that has it
      */
-    public record Role(String name, String group, String owner, RoleState state) {}
+    public record Role(String name, String group, String owner, RoleState state) {
+        /** Returns the name that its VM has in Drover. */
+        public VmId vm() {
+            return VmId.of(name);
+        }
+    }
 
     /** A Cluster Shared Volume. */
     public record Volume(String name, VolumeState state) {}

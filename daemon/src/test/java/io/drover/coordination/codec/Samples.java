@@ -75,6 +75,7 @@ import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmTraits;
+import io.drover.model.windows.WindowsNotes;
 import io.drover.proto.v1.Provenance;
 import java.time.Duration;
 import java.time.Instant;
@@ -252,7 +253,17 @@ final class Samples {
                 Optional.of(new PowerCycle(AT, PowerCycle.Stage.OFF)),
                 ProofKind.POWER_OFF,
                 Optional.of(AT),
-                new HostIdentity("HV1", List.of(new HostEndpoint("smb://10.0.0.1:445", "a1b2"))));
+                new HostIdentity("HV1", List.of(new HostEndpoint("smb://10.0.0.1:445", "a1b2"))),
+                new WindowsNotes(
+                        "HV1",
+                        4,
+                        List.of(role("sql1")),
+                        Optional.of(
+                                new WindowsNotes.RoleLoss(AT, true, List.of(role("sql2")), List.of(role("sql3"))))));
+    }
+
+    private static WindowsNotes.NotedRole role(String vm) {
+        return new WindowsNotes.NotedRole(new VmId(vm), "SCVMM " + vm + " Resources");
     }
 
     static LiveNode live() {

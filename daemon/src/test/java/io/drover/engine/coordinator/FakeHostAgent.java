@@ -128,6 +128,10 @@ final class FakeHostAgent {
     }
 
     private void attend(VmId vm) {
+        if (cluster.vm(vm).filter(record -> record.spec().isRole()).isPresent()) {
+            // The test plays the Windows cluster that manages it.
+            return;
+        }
         for (int i = 0; i < 8; i++) {
             Optional<VmRecord> record = cluster.vm(vm);
             if (record.isEmpty() || (isSlow && record.get().phase() instanceof Phase.Assigned)) {

@@ -125,6 +125,14 @@ public final class Failover {
 
     private static void give(Round round, VmRecord vm, NodeId lastOwner, Set<NodeId> standsOn, String why) {
         VmRecord free = vm.phase() instanceof Phase.Migrating ? vm.lostOnItsWay(lastOwner) : vm.stopped(lastOwner);
+        if (vm.spec().isRole()) {
+            // RoleNotes tells its failover.
+            round.put(
+                    free,
+                    standsOn,
+                    Reason.of(Severity.INFO, EventKind.VM, vm.id(), "is left to its Windows cluster: " + why));
+            return;
+        }
         boolean wasRunning = vm.desired() == DesiredState.RUNNING && !(vm.phase() instanceof Phase.Assigned);
         if (wasRunning && round.view().settings().featureLevel() >= FeatureLevel.FAILOVER_HISTORY) {
             free = free.withFailure(VmFailure.failover(round.view().now(), lastOwner, free.generation()));

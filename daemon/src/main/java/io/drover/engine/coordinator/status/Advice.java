@@ -4,7 +4,9 @@ import io.drover.engine.coordinator.scheduling.targets.SpareCapacity;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.maintenance.MaintenanceWindow;
 import io.drover.model.node.NodeMode;
 import io.drover.model.problem.FaultCatalog;
@@ -21,9 +23,11 @@ public final class Advice {
     private Advice() {}
 
     public static List<String> of(ClusterView view) {
+        boolean needsQuorum = !QuorumView.isUnneeded(view);
         return Stream.of(
-                        onWitness(view),
-                        onLease(view.settings().lease()),
+                        onWitness(view).filter(unused -> needsQuorum),
+                        onLease(view.settings().lease()).filter(unused -> needsQuorum),
+                        onRoles(view),
                         new Replications(view).advice(),
                         onFaults(view),
                         onSpareRoom(view),
@@ -38,6 +42,19 @@ public final class Advice {
                 && view.nodes().values().stream()
                         .noneMatch(node -> node.record().witness());
         return areTwoHosts ? Optional.of(FaultCatalog.NO_WITNESS) : Optional.empty();
+    }
+
+    private static Optional<String> onRoles(ClusterView view) {
+        long count = view.nodes().keySet().stream()
+                .flatMap(node -> OtherVms.roles(view, node).stream())
+                .distinct()
+                .filter(role -> view.vm(VmId.of(role)).isEmpty())
+                .count();
+        return count == 0
+                ? Optional.empty()
+                : Optional.of("the uptime of " + count + (count == 1 ? " role" : " roles")
+                        + " is not recorded; to monitor all roles, which Windows goes on managing: "
+                        + FaultCatalog.MONITOR_ROLES);
     }
 
     private static Optional<String> onLease(LeaseTerms lease) {

@@ -1,6 +1,7 @@
 package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
@@ -61,10 +62,9 @@ public record Diagnosis(
         view.nodes().values().forEach(node -> problems.addAll(VmProblems.ofRegistrations(node, view)));
         problems.addAll(new Replications(view).problems());
         problems.addAll(VmProblems.ofUnsafeVms(view, validation));
-        view.nodes()
-                .values()
-                .forEach(node -> NodeProblems.ofWindowsCluster(node, view).ifPresent(problems::add));
-        news.addAll(FailoverNews.after(view.now().minus(RECENT), view, conditions));
+        WindowsClusters windows = new WindowsClusters(view);
+        problems.addAll(WindowsProblems.of(view, windows));
+        news.addAll(FailoverNews.after(view.now().minus(RECENT), view, windows, conditions));
         view.settings()
                 .maintenanceRun()
                 .flatMap(run -> recentEnd(run, view.now()))

@@ -2,17 +2,21 @@ package io.drover.engine.coordinator.status;
 
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.problem.Cause;
+import io.drover.model.problem.FailedHost;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.VmFailure;
 import io.drover.model.vm.VmRecord;
+import io.drover.model.windows.WindowsNotes.RoleLoss;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -20,6 +24,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -35,8 +40,9 @@ final class FailoverNews {
 
     private FailoverNews() {}
 
-    /** Returns one piece of news for each host that has lost VMs after a time. */
-    static List<Fault> after(Instant time, ClusterView view, Map<VmId, VmStates.Condition> conditions) {
+    /** Returns one piece of news for each host that has lost VMs or roles after a time. */
+    static List<Fault> after(
+            Instant time, ClusterView view, WindowsClusters windows, Map<VmId, VmStates.Condition> conditions) {
         Map<NodeId, List<Loss>> byHost = new TreeMap<>();
         for (VmRecord vm : view.vms().values()) {
             for (VmFailure failure : vm.failures()) {
@@ -46,14 +52,27 @@ final class FailoverNews {
                 }
             }
         }
+        view.nodes().values().stream()
+                .filter(host -> lossOfRoles(host, time).isPresent())
+                .forEach(host -> byHost.putIfAbsent(host.id(), List.of()));
         List<Fault> news = new ArrayList<>();
-        byHost.forEach((id, losses) ->
-                view.node(id).ifPresent(host -> news.add(of(host.record(), losses, view, conditions))));
+        byHost.forEach((id, losses) -> view.node(id)
+                .ifPresent(host -> news.add(of(host, losses, lossOfRoles(host, time), view, windows, conditions))));
         return news;
     }
 
+    private static Optional<RoleLoss> lossOfRoles(NodeView host, Instant after) {
+        return host.record().windows().loss().filter(loss -> loss.at().isAfter(after));
+    }
+
     private static Fault of(
-            NodeRecord host, List<Loss> losses, ClusterView view, Map<VmId, VmStates.Condition> conditions) {
+            NodeView node,
+            List<Loss> losses,
+            Optional<RoleLoss> ofRoles,
+            ClusterView view,
+            WindowsClusters windows,
+            Map<VmId, VmStates.Condition> conditions) {
+        NodeRecord host = node.record();
         Instant last = losses.stream().map(Loss::at).reduce(Instant.MIN, TimeOrder::later);
         Instant fencedAt =
                 host.departures().stream().filter(at -> !at.isAfter(last)).reduce(Instant.MIN, TimeOrder::later);
@@ -63,13 +82,32 @@ final class FailoverNews {
         if (isDown) {
             vms.addAll(view.vms().placedOn(host.id()));
         }
-        vms.removeIf(vm -> vm.desired() == DesiredState.OFF);
-        Fault news = FaultCatalog.failover(host.id(), isDown, last, outcome(vms, conditions));
+        vms.removeIf(vm -> vm.desired() == DesiredState.OFF || vm.spec().isRole());
+        FailedHost ofVms = isDown ? FailedHost.DOWN : FailedHost.BACK;
+        Fault news = FaultCatalog.failover(
+                host.id(),
+                ofRoles.filter(unused -> !isDown)
+                        .map(loss -> standing(node, loss, view))
+                        .orElse(ofVms),
+                TimeOrder.later(last, ofRoles.map(RoleLoss::at).orElse(last)),
+                outcome(vms, conditions),
+                ofRoles.map(loss -> RoleStates.outcome(node, loss, view, windows))
+                        .orElse(FailoverOutcome.NONE));
         return isDown
                 ? NodeProblems.remedyWithReplicas(host.id(), view)
                         .map(news::withRemedy)
                         .orElse(news)
                 : news;
+    }
+
+    /** Windows may miss a host before Drover has fenced it, or without its agent falling silent at all. */
+    private static FailedHost standing(NodeView host, RoleLoss loss, ClusterView view) {
+        if (loss.isNodeOut()) {
+            return NodeStates.isHeard(host, view.now()) ? FailedHost.OUT_OF_WINDOWS : FailedHost.DOWN;
+        }
+        boolean hasDeparted = host.record().departures().stream()
+                .anyMatch(at -> at.isAfter(loss.at().minus(RoleStates.FAILOVER_MAX)));
+        return hasDeparted ? FailedHost.BACK : FailedHost.BACK_IN_WINDOWS;
     }
 
     private static FailoverOutcome outcome(Set<VmRecord> vms, Map<VmId, VmStates.Condition> conditions) {

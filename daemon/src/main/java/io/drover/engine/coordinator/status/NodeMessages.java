@@ -6,6 +6,9 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
@@ -13,11 +16,13 @@ import io.drover.model.node.NodeState;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.text.Summaries;
+import io.drover.model.windows.WindowsNotes;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import java.util.Set;
 
 /** Says what is wrong with a node and what is being done there. Pure. */
 public final class NodeMessages {
@@ -35,7 +40,9 @@ public final class NodeMessages {
                         mayStillRunVms(node, view)
                                 ? "its agent does not answer, but its VMs may still be running: "
                                         + new SilentHost(view, node).doubt()
-                                : down(node.record(), view));
+                                : mayStillRunRoles(node, view)
+                                        ? "its agent does not answer, but its Windows cluster still counts on it, so its roles may be running"
+                                        : down(node.record(), view));
             case QUARANTINED ->
                 parts.add("failed " + Summaries.times(node.record().departures().size())
                         + " recently; accepts no VMs until "
@@ -76,6 +83,15 @@ public final class NodeMessages {
         return view.vms().on(node.id()).stream().anyMatch(new SilentHost(view, node)::mayStillRun);
     }
 
+    /** Returns whether a node that is down has roles, and its Windows cluster has not missed it. */
+    static boolean mayStillRunRoles(NodeView node, ClusterView view) {
+        return !node.record().windows().roles().isEmpty()
+                && new WindowsClusters(view)
+                        .stateOf(node)
+                        .filter(state -> !state.isOut())
+                        .isPresent();
+    }
+
     private static String down(NodeRecord node, ClusterView view) {
         if (node.incarnation() == 0) {
             return "it has never joined";
@@ -83,10 +99,17 @@ public final class NodeMessages {
         if (node.fencing() == FencingState.LEFT) {
             return "it was shut down";
         }
-        boolean hasUnprotected = !node.unmanaged().vms().isEmpty()
-                || view.vms().on(node.id()).stream().anyMatch(vm -> vm.spec().isUnleased());
-        return hasUnprotected && !node.isConfirmedOff()
-                ? "it failed, and the state of its VMs without high availability is unknown"
+        Set<VmId> roles = OtherVms.allRoles(view);
+        boolean hasUnprotected = !roles.containsAll(node.unmanaged().vms())
+                || view.vms().on(node.id()).stream()
+                        .anyMatch(vm -> vm.spec().isUnleased() && !vm.spec().isRole());
+        if (hasUnprotected && !node.isConfirmedOff()) {
+            return "it failed, and the state of its VMs without high availability is unknown";
+        } else if (!node.windows().roles().isEmpty()) {
+            return "it failed, and its Windows cluster does not say what has become of its roles";
+        }
+        return node.windows().loss().filter(WindowsNotes.RoleLoss::isNodeOut).isPresent()
+                ? "it failed, and Windows fails its roles over"
                 : "it failed, and runs no VMs";
     }
 

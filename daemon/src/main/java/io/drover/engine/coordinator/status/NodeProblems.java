@@ -17,13 +17,11 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
-import io.drover.model.report.NodeReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.OtherCopy;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
-import io.drover.model.windows.WindowsCluster;
-import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNotes;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -44,9 +42,15 @@ final class NodeProblems {
         Stream<VmRecord> orphans = kind == FaultKind.NODE_DOWN
                 ? view.vms().unsettled().stream().filter(vm -> wentDownWith(node, vm))
                 : Stream.empty();
-        return Stream.concat(view.vms().on(node).stream(), orphans)
-                .map(VmRecord::id)
-                .toList();
+        // The record of a role follows Windows only after a while.
+        Stream<VmId> own = Stream.concat(view.vms().on(node).stream(), orphans)
+                .filter(vm -> !vm.spec().isRole())
+                .map(VmRecord::id);
+        Stream<VmId> roles = view.node(node).stream()
+                .filter(unused -> kind == FaultKind.NODE_DOWN)
+                .flatMap(host -> host.record().windows().roles().stream())
+                .map(WindowsNotes.NotedRole::vm);
+        return Stream.concat(own, roles).toList();
     }
 
     private static boolean wentDownWith(NodeId node, VmRecord vm) {
@@ -60,7 +64,8 @@ final class NodeProblems {
         boolean isDrained = node.isDrained();
         boolean isAway = (state == NodeState.DOWN || state == NodeState.ISOLATED)
                 && (isDrained || view.clusterStop().isPresent())
-                && view.vms().on(node.id()).stream().allMatch(VmRecord::isParked);
+                && view.vms().on(node.id()).stream()
+                        .allMatch(vm -> vm.isParked() || vm.spec().isRole());
         return isAway ? Optional.of(FaultCatalog.nodeAway(node, isDrained)) : Optional.empty();
     }
 
@@ -103,7 +108,10 @@ final class NodeProblems {
 
     private static Cause cause(NodeView node, NodeState state, ClusterView view) {
         return switch (state) {
-            case DOWN -> NodeMessages.mayStillRunVms(node, view) ? Cause.HOST_MAY_BE_RUNNING : Cause.HOST_DOWN;
+            case DOWN ->
+                NodeMessages.mayStillRunVms(node, view) || NodeMessages.mayStillRunRoles(node, view)
+                        ? Cause.HOST_MAY_BE_RUNNING
+                        : Cause.HOST_DOWN;
             case ISOLATED ->
                 node.record().fencing() == FencingState.FENCING ? Cause.FENCING : Cause.HOST_OUT_OF_CONTACT;
             case QUARANTINED -> Cause.REPEATED_FAILURES;
@@ -118,25 +126,5 @@ final class NodeProblems {
             return Cause.NO_LEASE;
         }
         return NodeStates.byItsReport(node).isPresent() ? Cause.DECLINES_VMS : Cause.NONE;
-    }
-
-    /** Returns what is wrong between a node and the Windows cluster that it also belongs to. */
-    static Optional<Fault> ofWindowsCluster(NodeView node, ClusterView view) {
-        return node.report()
-                .flatMap(NodeReport::windows)
-                .filter(unused -> NodeStates.isHeard(node, view.now()))
-                .flatMap(windows -> ofMembership(node.record(), windows));
-    }
-
-    private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {
-        WindowsCluster cluster = windows.cluster();
-        if (!cluster.trouble().isEmpty()) {
-            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble()));
-        }
-        return windows.obeyed()
-                .filter(order ->
-                        order.failback().isPresent() && !windows.refusal().isEmpty())
-                .filter(unused -> node.windowsPause().isPresent())
-                .map(order -> FaultCatalog.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
     }
 }

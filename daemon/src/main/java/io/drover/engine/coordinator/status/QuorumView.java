@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.failover.Voters;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.node.NodeState;
 import io.drover.model.node.VoterSet;
@@ -74,6 +75,18 @@ public record QuorumView(
      */
     public boolean isAtRisk() {
         return spare < 0 || (spare == 0 && !silent(voters).isEmpty());
+    }
+
+    /**
+     * Returns whether no VM depends on the quorum: all hosts are in Windows failover clusters, and Drover only monitors
+     * VMs. Two such hosts need no witness.
+     */
+    public static boolean isUnneeded(ClusterView view) {
+        return view.nodes().values().stream().anyMatch(WindowsClusters::isMember)
+                && view.nodes().values().stream()
+                        .allMatch(node -> node.record().witness() || WindowsClusters.isMember(node))
+                && view.unreadableVms().isEmpty()
+                && view.vms().values().stream().allMatch(vm -> vm.spec().isWatched());
     }
 
     private static Voter voter(NodeId member, ClusterView view) {

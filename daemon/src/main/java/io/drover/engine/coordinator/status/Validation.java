@@ -15,6 +15,7 @@ import io.drover.engine.coordinator.view.HostSuitability;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.engine.placement.StartRounds;
 import io.drover.engine.placement.WhatIf;
@@ -37,6 +38,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -55,6 +57,9 @@ public record Validation(
     /** What an answer means to an operator. */
     public enum Finding {
         POSSIBLE,
+
+        /** It is a role, and its Windows cluster has another node for it. */
+        BY_WINDOWS,
         /** The VM's own settings say that it does not fail over. */
         OPTED_OUT,
         /** The size of the cluster, its rules or its state forbid it. An operator knows of those. */
@@ -94,7 +99,7 @@ public record Validation(
         }
 
         public boolean isPossible() {
-            return finding == Finding.POSSIBLE;
+            return finding == Finding.POSSIBLE || finding == Finding.BY_WINDOWS;
         }
 
         /** Returns the obstacle's sentence; empty if there is none. */
@@ -147,7 +152,9 @@ public record Validation(
                                 .isPresent()),
                 priority -> preemptible(round.view(), node, priority));
         Optional<Outlook> ofHost = obstacleOfHost(round, node);
-        List<VmRecord> vms = wanted(round.view(), node);
+        Map<Boolean, List<VmRecord>> byIsRole = wanted(round.view(), node).stream()
+                .collect(Collectors.partitioningBy(vm -> vm.spec().isRole()));
+        List<VmRecord> vms = byIsRole.getOrDefault(false, List.of());
         Map<VmId, Outlook> alone = new HashMap<>();
         for (VmRecord vm : vms) {
             alone.put(
@@ -168,7 +175,21 @@ public record Validation(
         estimator
                 .of(node, targets)
                 .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (unused, outlook) -> outlook.with(estimate)));
+        List<VmRecord> roles = byIsRole.getOrDefault(true, List.of());
+        if (!roles.isEmpty()) {
+            Outlook outlook = ofRoles(round.view(), node);
+            roles.forEach(role -> outlooks.put(role.id(), outlook));
+        }
         return outlooks;
+    }
+
+    /** Windows needs neither Drover's quorum nor its consent. */
+    private static Outlook ofRoles(ClusterView view, NodeId node) {
+        WindowsClusters windows = new WindowsClusters(view);
+        NodeView host = view.node(node).orElseThrow();
+        return windows.hasOtherNodeUp(host)
+                ? new Outlook(Finding.BY_WINDOWS, Optional.empty(), Optional.empty(), Optional.empty())
+                : Outlook.forbidden(Obstacles.noOtherWindowsNode());
     }
 
     private static long preemptible(ClusterView view, NodeId lost, Priority priority) {

@@ -50,6 +50,9 @@ final class VmProblems {
             // The conflict is reported instead.
             return Optional.empty();
         }
+        if (vm.spec().isRole()) {
+            return ofRole(vm, condition, since, view).map(fault -> fault.affecting(hosts(vm, condition), fault.vms()));
+        }
         return ofRecord(vm, condition, view)
                 .or(() -> ofGuest(vm, condition, since, view))
                 .or(() -> ofCare(vm))
@@ -101,6 +104,16 @@ final class VmProblems {
             return Optional.of(fault.cause() == Cause.HOST_DOWN ? fault.withRemedy(FaultRemedy.CONFIRM_DEAD) : fault);
         }
         return Optional.empty();
+    }
+
+    /** Windows judges whether a role is down, and pauses or saves one to move it. It misses a guest that stands still. */
+    private static Optional<Fault> ofRole(VmRecord vm, VmStates.Condition condition, Instant since, ClusterView view) {
+        boolean staysPaused =
+                condition.state() == VmState.PAUSED && since.plus(LONG_START).isBefore(view.now());
+        return ofGuest(vm, condition, since, view)
+                .filter(fault -> condition.state() != VmState.UNMONITORED
+                        && fault.cause() != Cause.SLOW_START
+                        && (fault.kind() != FaultKind.VM_PAUSED || staysPaused));
     }
 
     private static Optional<Fault> ofCare(VmRecord vm) {

@@ -14,6 +14,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.StorageStay;
 import io.drover.engine.coordinator.view.Suspicion;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
@@ -55,6 +56,7 @@ public final class VmStates {
     private final Map<NodeId, NodeState> nodes = new HashMap<>();
     private final Map<NodeId, SilentHost> silentHosts = new HashMap<>();
     private @Nullable Round round;
+    private @Nullable WindowsClusters windows;
     private @Nullable Map<VmId, String> waitingSteps;
     private @Nullable Map<VmId, NodeId> running;
     private @Nullable Map<VmId, String> complaints;
@@ -99,6 +101,9 @@ public final class VmStates {
         if (vm.isBlockedByCopy() && vm.desired() == DesiredState.RUNNING && NOT_RUNNING.contains(found.state)) {
             return new Condition(found.state, Cause.CONFLICTING_COPY, WaitReasons.forChoice(vm), found.waits);
         }
+        if (vm.spec().isRole() && (found.state == VmState.UNMONITORED || vm.phase() instanceof Phase.Stopped)) {
+            return new Condition(found.state, Cause.NONE, RoleStates.message(vm.id(), windows()), false);
+        }
         Why why = found.why.get();
         return new Condition(found.state, why.cause, why.message, found.waits);
     }
@@ -138,6 +143,13 @@ public final class VmStates {
         return round().busy().contains(owner)
                 ? new Why(Cause.NO_SLOT, Starts.forSlot(view, owner))
                 : new Why(Cause.NONE, "waiting for " + owner + " to start it");
+    }
+
+    private WindowsClusters windows() {
+        if (windows == null) {
+            windows = new WindowsClusters(view);
+        }
+        return windows;
     }
 
     private Round round() {
@@ -345,7 +357,9 @@ public final class VmStates {
 
     private Found stopped(VmRecord vm) {
         if (vm.desired() == DesiredState.RUNNING) {
-            return new Found(VmState.OFF, true, () -> waitsFor(vm));
+            // The record of a role follows a live migration only when that has ended.
+            boolean hasMoved = vm.spec().isRole() && running().containsKey(vm.id());
+            return hasMoved ? new Found(VmState.RUNNING, () -> "") : new Found(VmState.OFF, true, () -> waitsFor(vm));
         }
         NodeId node = running().get(vm.id());
         return node == null

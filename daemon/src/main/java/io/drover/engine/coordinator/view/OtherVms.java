@@ -4,9 +4,11 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.problem.Obstacle;
 import io.drover.model.problem.Obstacles;
+import io.drover.model.report.GuestReport;
 import io.drover.model.report.NodeReport;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNotes;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -24,14 +26,21 @@ public final class OtherVms {
 
     /** Like {@link #outside}, but goes by its record for a node that has not reported to this coordinator. */
     public static List<VmId> lastKnown(ClusterView view, NodeView node) {
-        if (node.report().isPresent()) {
-            return outside(view, node.id());
-        }
-        // A Windows cluster fails its roles over to the other nodes.
-        Set<String> roles = view.nodes().keySet().stream()
-                .flatMap(other -> roles(view, other).stream())
+        List<VmId> found = node.report().isPresent()
+                ? outside(view, node.id())
+                : unclustered(view, node.record().unmanaged().lastKnown().stream(), Set.of());
+        // A role's guest arrives before its host lists the role, and a failed host's roles are on the others.
+        Set<VmId> roles = found.isEmpty() ? Set.of() : allRoles(view);
+        return found.stream().filter(vm -> !roles.contains(vm)).toList();
+    }
+
+    /** Returns the VMs that any host reports as roles of a Windows failover cluster, or was last known to have as such. */
+    public static Set<VmId> allRoles(ClusterView view) {
+        return view.nodes().values().stream()
+                .flatMap(node -> Stream.concat(
+                        roles(view, node.id()).stream().map(VmId::of),
+                        node.record().windows().all().map(WindowsNotes.NotedRole::vm)))
                 .collect(Collectors.toSet());
-        return unclustered(view, node.record().unmanaged().lastKnown().stream(), roles);
     }
 
     private static List<VmId> unclustered(ClusterView view, Stream<VmId> guests, Set<String> roles) {
@@ -45,6 +54,11 @@ public final class OtherVms {
         Set<String> roles = roles(view, node);
         Stream<VmId> watched = view.vms().placedOn(node).stream()
                 .filter(vm -> vm.spec().isWatched() && !roles.contains(vm.id().value()))
+                // The record of a role that has left names this node a little longer.
+                .filter(vm -> !vm.spec().isRole()
+                        || Reports.guest(view, vm.id(), node)
+                                .filter(GuestReport::isInMemory)
+                                .isPresent())
                 .map(VmRecord::id);
         return Stream.concat(outside(view, node).stream().map(Obstacles::notClustered), watched.map(Obstacles::watched))
                 .toList();

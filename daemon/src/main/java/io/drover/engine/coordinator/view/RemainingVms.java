@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -21,12 +22,16 @@ import java.util.stream.Stream;
 
 /** Finds the VMs that would stay on a host if its node were removed, and could be lost with its disks. Immutable. */
 public final class RemainingVms {
+    private static final String OF_A_ROLE = "it is a role, which its Windows cluster moves and fails over";
+
     private final ClusterView view;
+    private final Set<VmId> roles;
     private final Map<NodeId, List<VmRecord>> stopped = new HashMap<>();
 
     /** Reads all VMs of the view once. */
     public RemainingVms(ClusterView view) {
         this.view = view;
+        this.roles = OtherVms.allRoles(view);
         for (VmRecord vm : view.vms().values()) {
             if (vm.phase() instanceof Phase.Stopped phase) {
                 phase.lastOwner()
@@ -57,7 +62,8 @@ public final class RemainingVms {
                         node.record().unmanaged().lastKnown().stream())
                 .flatMap(Function.identity())
                 .filter(vm -> view.vm(vm).isEmpty() && !view.isUnreadable(vm))
-                .forEach(vm -> notes.put(vm, "it is not in the cluster, so Drover does not move it"));
+                .forEach(vm -> notes.put(
+                        vm, roles.contains(vm) ? OF_A_ROLE : "it is not in the cluster, so Drover does not move it"));
         stopped.getOrDefault(node.id(), List.of()).forEach(vm -> notes.put(vm.id(), note(vm, node.id())));
         if (NodeStates.isGone(node.record()) || !NodeStates.isHeard(node, view.now())) {
             view.vms().placedOn(node.id()).forEach(vm -> notes.put(vm.id(), note(vm, node.id())));
@@ -67,6 +73,9 @@ public final class RemainingVms {
 
     private String note(VmRecord vm, NodeId host) {
         VmSpec spec = vm.spec();
+        if (spec.isRole()) {
+            return OF_A_ROLE;
+        }
         Optional<String> obstacle = spec.traits()
                 .pin()
                 .map(MobilityLimit::text)

@@ -1,0 +1,149 @@
+package io.drover.engine.coordinator.failover;
+
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.NodeId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Severity;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNotes;
+import io.drover.model.windows.WindowsNotes.NotedRole;
+import io.drover.model.windows.WindowsNotes.RoleLoss;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/**
+ * Records which roles of a Windows failover cluster run on each host, and which went down with it. A role that leaves a
+ * node while that takes part in its cluster has been moved. One that is still there when the node is out fails over.
+ */
+public final class RoleNotes {
+    /** A new agent reports no Windows cluster until it has asked. */
+    private static final Duration FIRST_ANSWER = Duration.ofMinutes(1);
+
+    private final Round round;
+    private final ClusterView view;
+    private final WindowsClusters windows;
+    private final NodeView host;
+    private final WindowsNotes before;
+    private final List<Reason> events = new ArrayList<>();
+
+    private RoleNotes(Round round, WindowsClusters windows, NodeView host) {
+        this.round = round;
+        this.view = round.view();
+        this.windows = windows;
+        this.host = host;
+        this.before = host.record().windows();
+    }
+
+    public static void advance(Round round) {
+        List<NodeView> members = round.view().nodes().values().stream()
+                .filter(WindowsClusters::isMember)
+                .toList();
+        if (!members.isEmpty() && !NodeStates.isSettling(round.view())) {
+            WindowsClusters windows = new WindowsClusters(round.view());
+            members.forEach(host -> new RoleNotes(round, windows, host).store());
+        }
+    }
+
+    private void store() {
+        WindowsNotes next = hasLeftForGood()
+                ? WindowsNotes.NONE
+                : windows.stateOf(host)
+                        .map(state -> state.isOut() ? whileOut() : whileIn())
+                        .orElse(before);
+        if (!next.equals(before)) {
+            round.node(host.id())
+                    .ifPresent(record -> round.put(record.withWindows(next), events.toArray(Reason[]::new)));
+        }
+    }
+
+    private boolean hasLeftForGood() {
+        Instant since = view.findings().reportingSince().getOrDefault(host.id(), view.now());
+        return host.report().filter(report -> report.windows().isEmpty()).isPresent()
+                && host.heard().orElseThrow().at().isAfter(since.plus(FIRST_ANSWER));
+    }
+
+    private WindowsNotes whileIn() {
+        Optional<WindowsCluster> answer = WindowsClusters.answerOf(host, view);
+        List<NotedRole> roles = answer.map(seen -> seen.roles().stream()
+                        .filter(role -> role.state() != RoleState.OFFLINE && role.state() != RoleState.FAILED)
+                        .map(role -> new NotedRole(role.vm(), role.group()))
+                        .filter(role -> isRunningHere(role) || !isElsewhere(role)))
+                .orElseGet(() -> before.roles().stream().filter(role -> !isElsewhere(role)))
+                .sorted(Comparator.comparing(NotedRole::group))
+                .toList();
+        return new WindowsNotes(
+                WindowsClusters.nameOf(host),
+                answer.isPresent() ? host.record().incarnation() : before.incarnation(),
+                roles,
+                before.loss().map(loss -> followed(loss, false)));
+    }
+
+    private WindowsNotes whileOut() {
+        // Of a host that has restarted since, nobody knows when and how its roles left.
+        List<NotedRole> had = before.incarnation() == host.record().incarnation() ? before.roles() : List.of();
+        // The VMs of a node that Windows has isolated go on running for a while.
+        List<NotedRole> kept = had.stream()
+                .filter(role -> isRunningHere(role) && !isElsewhere(role))
+                .toList();
+        List<NotedRole> lost = had.stream().filter(role -> !kept.contains(role)).toList();
+        Optional<RoleLoss> loss = lost.isEmpty() ? before.loss() : Optional.of(lose(lost));
+        return new WindowsNotes(
+                WindowsClusters.nameOf(host),
+                before.incarnation(),
+                kept,
+                loss.map(known -> followed(known, known.isNodeOut())));
+    }
+
+    private RoleLoss lose(List<NotedRole> lost) {
+        String text = "went down: " + host.id() + " is out of its Windows cluster, which fails the role over";
+        lost.forEach(role -> events.add(Reason.of(Severity.WARNING, EventKind.VM_LOST_ITS_HOST, role.vm(), text)
+                .on(host.id())));
+        RoleLoss soFar = before.loss()
+                .filter(RoleLoss::isNodeOut)
+                .orElseGet(() -> new RoleLoss(view.now(), true, List.of(), List.of()));
+        return new RoleLoss(
+                soFar.at(),
+                true,
+                Stream.concat(soFar.down().stream(), lost.stream()).toList(),
+                soFar.back());
+    }
+
+    private RoleLoss followed(RoleLoss loss, boolean isNodeOut) {
+        List<NotedRole> down = new ArrayList<>();
+        List<NotedRole> back = new ArrayList<>(loss.back());
+        for (NotedRole role : loss.down()) {
+            Optional<NodeId> target =
+                    windows.role(role, host).flatMap(windows::runsOn).map(NodeView::id);
+            (target.isPresent() ? back : down).add(role);
+            target.ifPresent(node -> events.add(Reason.of(
+                            Severity.INFO,
+                            EventKind.VM_WORKS_AGAIN,
+                            role.vm(),
+                            "was restarted on " + node + " by its Windows cluster")
+                    .on(node)));
+        }
+        return new RoleLoss(loss.at(), isNodeOut, down, back);
+    }
+
+    private boolean isRunningHere(NotedRole role) {
+        return NodeStates.isHeard(host, view.now()) && Reports.isRunningOn(view, role.vm(), host.id());
+    }
+
+    private boolean isElsewhere(NotedRole noted) {
+        return windows.role(noted, host)
+                .filter(role -> !role.owner().equalsIgnoreCase(WindowsClusters.nameOf(host)))
+                .isPresent();
+    }
+}

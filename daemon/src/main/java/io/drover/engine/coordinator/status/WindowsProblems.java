@@ -1,0 +1,81 @@
+package io.drover.engine.coordinator.status;
+
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.node.DrainStatus;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.NodeState;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.WindowsFaults;
+import io.drover.model.report.NodeReport;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+
+/** Finds the problems of the Windows failover clusters that hosts belong to. A host has one at most. Pure. */
+final class WindowsProblems {
+    private WindowsProblems() {}
+
+    static List<Fault> of(ClusterView view, WindowsClusters windows) {
+        List<Fault> problems = new ArrayList<>();
+        for (WindowsCluster cluster : windows.all()) {
+            cluster.nodes().stream()
+                    .filter(node -> node.state().isOut())
+                    .forEach(node ->
+                            ofNodeThatIsOut(cluster, node, view, windows).ifPresent(problems::add));
+            problems.addAll(WindowsFaults.ofVolumesAndRoles(cluster));
+        }
+        for (NodeView host : view.nodes().values()) {
+            host.report()
+                    .flatMap(NodeReport::windows)
+                    .filter(unused -> NodeStates.isHeard(host, view.now()))
+                    .filter(unused -> windows.stateOf(host)
+                            .filter(WindowsNodeState::isOut)
+                            .isEmpty())
+                    .flatMap(membership -> ofMembership(host.record(), membership))
+                    .ifPresent(problems::add);
+        }
+        return problems;
+    }
+
+    private static Optional<Fault> ofNodeThatIsOut(
+            WindowsCluster cluster, WindowsCluster.Node node, ClusterView view, WindowsClusters windows) {
+        Fault fault = WindowsFaults.nodeOut(cluster, node);
+        Optional<NodeView> known = windows.host(node.name());
+        if (known.isEmpty()) {
+            return Optional.of(fault);
+        }
+        NodeView host = known.get();
+        NodeState state = NodeStates.of(host, view);
+        if (state == NodeState.DOWN || state == NodeState.ISOLATED || isBeingUpdated(host, view)) {
+            return Optional.empty();
+        }
+        Fault ofHost = fault.affecting(List.of(host.id()), fault.vms());
+        return Optional.of(host.record().windows().roles().isEmpty() ? ofHost : ofHost.because(Cause.WINDOWS_FAILOVER));
+    }
+
+    /** A rolling update waits for its host to rejoin, and reports it if the host does not. */
+    private static boolean isBeingUpdated(NodeView host, ClusterView view) {
+        return new UpdatedHost(view, host).turn().isPresent() && host.record().drainStatus() != DrainStatus.IN_PROGRESS;
+    }
+
+    private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {
+        WindowsCluster cluster = windows.cluster();
+        if (!cluster.trouble().isEmpty()) {
+            return Optional.of(FaultCatalog.windowsClusterSilent(node.id(), cluster.trouble()));
+        }
+        return windows.obeyed()
+                .filter(order ->
+                        order.failback().isPresent() && !windows.refusal().isEmpty())
+                .filter(unused -> node.windowsPause().isPresent())
+                .map(order -> FaultCatalog.windowsNodePaused(node.id(), order.cmdlet(cluster.self())));
+    }
+}

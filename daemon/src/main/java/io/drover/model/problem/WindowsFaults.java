@@ -1,0 +1,84 @@
+package io.drover.model.problem;
+
+import io.drover.model.VmId;
+import io.drover.model.text.Printable;
+import io.drover.model.text.Summaries;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsNodeState;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * Finds and words what is wrong in a Windows failover cluster. An offline role, a redirected volume and a paused node are
+ * normal. Each subject names the part and the cluster, and keeps its form because metrics show it. Pure.
+ */
+public final class WindowsFaults {
+    private WindowsFaults() {}
+
+    /** Returns all faults that one host can see, or those of a merged picture; none if the cluster does not answer. */
+    public static List<Fault> of(WindowsCluster cluster) {
+        Stream<Fault> ofNodes =
+                cluster.nodes().stream().filter(node -> node.state().isOut()).map(node -> nodeOut(cluster, node));
+        return Stream.concat(ofNodes, ofVolumesAndRoles(cluster).stream()).toList();
+    }
+
+    /** Returns the fault of a node that is out. It affects the roles that the node still has, and names them. */
+    public static Fault nodeOut(WindowsCluster cluster, WindowsCluster.Node node) {
+        List<VmId> stranded = roles(cluster)
+                .filter(role -> role.owner().equalsIgnoreCase(node.name()) && role.state() != RoleState.OFFLINE)
+                .map(WindowsCluster.Role::vm)
+                .toList();
+        String state = node.state() == WindowsNodeState.UNKNOWN
+                ? "isolated, quarantined or in an unknown state"
+                : node.state().text();
+        String text = "the Windows cluster " + cluster.name() + " reports node " + node.name() + " as " + state
+                + (stranded.isEmpty() ? "" : ", and has not failed over " + Summaries.names(stranded));
+        return fault(cluster, "node " + node.name(), Cause.WINDOWS_NODE_OUT, text)
+                .affecting(List.of(), stranded);
+    }
+
+    /** Returns the faults of volumes, and then those of roles. */
+    public static List<Fault> ofVolumesAndRoles(WindowsCluster cluster) {
+        Stream<Fault> ofVolumes = cluster.volumes().stream()
+                .filter(volume -> volume.state() == VolumeState.NO_ACCESS)
+                .map(volume -> fault(
+                                cluster,
+                                "volume " + volume.name(),
+                                Cause.VOLUME_WITHOUT_ACCESS,
+                                "the Windows cluster " + cluster.name() + " has no access to the Cluster Shared Volume "
+                                        + volume.name() + ", so the VMs on it cannot run")
+                        .withRemedy(FaultRemedy.CHECK_VOLUME));
+        Stream<Fault> ofRoles = roles(cluster)
+                .filter(role -> role.state() == RoleState.FAILED)
+                .map(role -> fault(
+                                cluster,
+                                "role " + role.group(),
+                                Cause.ROLE_FAILED,
+                                "the Windows cluster " + cluster.name() + " could not keep " + role.name()
+                                        + " running on " + role.owner())
+                        .affecting(List.of(), List.of(role.vm()))
+                        .withRemedy(FaultRemedy.START_ROLE));
+        return Stream.concat(ofVolumes, ofRoles).toList();
+    }
+
+    private static Stream<WindowsCluster.Role> roles(WindowsCluster cluster) {
+        return Stream.concat(cluster.roles().stream(), cluster.otherRoles().stream());
+    }
+
+    private static Fault fault(WindowsCluster cluster, String part, Cause cause, String text) {
+        return Fault.of(FaultKind.WINDOWS_CLUSTER_DEGRADED, part + " of " + cluster.name(), Printable.line(text))
+                .because(cause);
+    }
+
+    /** Returns the title of a number of such faults that are alike. */
+    static String title(Fault lead, int count) {
+        return switch (lead.cause()) {
+            case ROLE_FAILED ->
+                count == 1 ? "The " + lead.subject() + " has failed" : count + " Windows roles have failed";
+            case VOLUME_WITHOUT_ACCESS -> "The " + lead.subject() + " is inaccessible";
+            default -> "The Windows " + lead.subject() + " is out of its cluster";
+        };
+    }
+}

@@ -1,0 +1,89 @@
+package io.drover.api.notify;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.engine.coordinator.WindowsModel;
+import io.drover.model.NodeId;
+import io.drover.model.problem.Fault;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.platform.messages.FaultMessages;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A failover of roles by Windows is one message. */
+class RoleNewsTest {
+    private final WindowsModel windows = new WindowsModel(3);
+    private final FaultTracker tracker = new FaultTracker(Duration.ofSeconds(10), fault -> true);
+    private final Map<String, Fault> told = new HashMap<>();
+    private final List<String> messages = new ArrayList<>();
+
+    private void pass(int seconds) {
+        for (int i = 0; i < seconds; i += 2) {
+            Instant now = windows.cluster.ticks(2).now();
+            FaultTracker.News news = tracker.poll(now, Duration.ZERO, FaultMessages.all(windows.status()), told);
+            if (!news.begun().isEmpty() || !news.ended().isEmpty()) {
+                messages.add(new Notification("c", new NodeId("hv1"), now, news.begun(), news.ended()).text());
+            }
+            tracker.told(news);
+            news.begun().forEach(fault -> told.put(fault.key(), fault));
+            news.over().forEach(fault -> told.remove(fault.key()));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, 0, 0", "true, 0, 0", "false, 20, 240", "true, 20, 240", "true, 60, 10"})
+    void aDeadHostIsToldOnceWindowsHasRestartedItsRoles(boolean areMonitored, int missedAfter, int restartedAfter) {
+        if (areMonitored) {
+            windows.monitorAll();
+        }
+        windows.cluster.host("hv2").powerOff();
+        pass(missedAfter);
+        windows.node("HV2", WindowsNodeState.UNKNOWN);
+        pass(restartedAfter);
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        pass(30);
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv2 is down: Windows restarted 1 role\n  now running on hv3: r2\n")
+                .doesNotContain("0 VMs", "high availability", "highly available");
+
+        pass(700);
+        assertThat(messages).hasSize(1);
+    }
+
+    @Test
+    void aRoleThatWindowsDoesNotRestartIsToldAfterFiveMinutes() {
+        windows.cluster.host("hv2").powerOff();
+        windows.node("HV2", WindowsNodeState.DOWN);
+        pass(320);
+
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: hv2 is down: 1 role still down\n  still down: r2\n");
+    }
+
+    @Test
+    void aNodeThatWindowsIsolatesIsToldWithItsFailover() {
+        windows.node("HV2", WindowsNodeState.UNKNOWN);
+        pass(240);
+        windows.role("r2", "HV1", RoleState.ONLINE);
+        pass(400);
+
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .startsWith(
+                        "CRITICAL: hv2 is out of its Windows cluster: Windows restarted 1 role\n  now running on hv1: r2\n")
+                .contains("Start-ClusterNode");
+    }
+}

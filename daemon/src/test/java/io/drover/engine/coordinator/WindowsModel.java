@@ -1,0 +1,108 @@
+package io.drover.engine.coordinator;
+
+import io.drover.api.StatusResponses;
+import io.drover.model.vm.GuestState;
+import io.drover.model.vm.MobilityLimit;
+import io.drover.model.vm.ProtectionLevel;
+import io.drover.model.vm.VmTraits;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsCluster.Role;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.proto.v1.GetStatusResponse;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/**
+ * A Windows failover cluster on the hosts of a {@link ClusterModel}, which a test plays by hand. Host hv1 is node HV1 and
+ * has the role r1, and so on. The record of a monitored role never follows its moves, which is the longest that it can lag.
+ */
+public final class WindowsModel {
+    public final ClusterModel cluster;
+
+    private final Map<String, WindowsNodeState> nodes = new TreeMap<>();
+    private final Map<String, Role> roles = new TreeMap<>();
+    private VolumeState volume = VolumeState.ONLINE;
+
+    public WindowsModel(int hosts) {
+        cluster = ClusterModel.of(hosts);
+        for (int i = 1; i <= hosts; i++) {
+            nodes.put("HV" + i, WindowsNodeState.UP);
+        }
+        for (int i = 1; i <= hosts; i++) {
+            role("r" + i, "HV" + i, RoleState.ONLINE);
+        }
+        cluster.ticks(3);
+    }
+
+    /** Adds the roles to Drover. */
+    public void monitorAll() {
+        VmTraits traits = new VmTraits("", 0, List.of(MobilityLimit.ROLE), List.of(), 0);
+        roles.values()
+                .forEach(role -> cluster.running(
+                        Specs.of(role.name(), 1)
+                                .withCare(ProtectionLevel.WATCHED)
+                                .withTraits(traits)
+                                .withUnleased(true),
+                        role.owner().toLowerCase(Locale.ROOT)));
+        cluster.ticks(3);
+    }
+
+    /** Sets the state of a node, which need not be one of the hosts. */
+    public void node(String name, WindowsNodeState state) {
+        nodes.put(name, state);
+        report();
+    }
+
+    /** Puts a role and its guest on a node. */
+    public void role(String name, String owner, RoleState state) {
+        roles.put(name, new Role(name, name + " group", owner, state));
+        for (FakeHost host : cluster.hosts().values()) {
+            if (host.id().value().equalsIgnoreCase(owner)) {
+                host.guest(name, state == RoleState.ONLINE ? GuestState.RUNNING : GuestState.OFF, 1)
+                        .listed(name, false);
+            } else {
+                host.forget(name);
+            }
+        }
+        report();
+    }
+
+    public void volume(VolumeState state) {
+        volume = state;
+        report();
+    }
+
+    /** Returns the cluster as a node sees it. Only a role's owner knows the name of its VM. */
+    public WindowsCluster seenBy(String self) {
+        return WindowsCluster.seenBy(
+                self,
+                "WIN",
+                nodes.entrySet().stream()
+                        .map(node -> new WindowsCluster.Node(node.getKey(), node.getValue()))
+                        .toList(),
+                roles.values().stream()
+                        .map(role -> role.owner().equals(self)
+                                ? role
+                                : new Role(role.group(), role.group(), role.owner(), role.state()))
+                        .toList(),
+                List.of(new WindowsCluster.Volume("csv1", volume)));
+    }
+
+    private void report() {
+        cluster.hosts().forEach((id, host) -> {
+            String self = id.value().toUpperCase(Locale.ROOT);
+            WindowsCluster seen = nodes.get(self).isOut() ? WindowsCluster.unknown(self, "no service") : seenBy(self);
+            host.windows(new WindowsMembership(seen, Optional.empty(), ""));
+        });
+    }
+
+    public GetStatusResponse status() {
+        return StatusResponses.of(cluster.view(), key -> Optional.empty()).build();
+    }
+}

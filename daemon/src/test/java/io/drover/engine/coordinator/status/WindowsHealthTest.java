@@ -1,0 +1,246 @@
+package io.drover.engine.coordinator.status;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.tuple;
+
+import io.drover.engine.coordinator.ClusterModel;
+import io.drover.engine.coordinator.WindowsModel;
+import io.drover.model.NodeId;
+import io.drover.model.OperationId;
+import io.drover.model.VmId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
+import io.drover.model.event.Topic;
+import io.drover.model.maintenance.HostTurn;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.MaintenanceLead;
+import io.drover.model.problem.Cause;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.WindowsFaults;
+import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
+import io.drover.model.windows.WindowsCluster;
+import io.drover.model.windows.WindowsMembership;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.platform.messages.FaultMessages;
+import io.drover.proto.v1.WindowsClusterPart;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** What the status says about a Windows failover cluster. */
+class WindowsHealthTest {
+    private final WindowsModel windows = new WindowsModel(3);
+    private final ClusterModel cluster = windows.cluster;
+
+    private List<Fault> problems() {
+        return FaultMessages.problems(windows.status()).toList();
+    }
+
+    private List<String> keys() {
+        return problems().stream().map(Fault::key).toList();
+    }
+
+    private List<String> news() {
+        return FaultMessages.news(windows.status()).map(Fault::text).toList();
+    }
+
+    private List<WindowsClusterPart> roles() {
+        return windows.status().getWindowsClusters(0).getRolesList();
+    }
+
+    @Test
+    void anOfflineRoleARedirectedVolumeAndAPausedNodeAreNoProblems() {
+        windows.monitorAll();
+        windows.role("r1", "HV2", RoleState.OFFLINE);
+        windows.volume(VolumeState.REDIRECTED);
+        windows.node("HV1", WindowsNodeState.DRAINED);
+        cluster.put(cluster.vm("r1").takenAwayFrom(new NodeId("hv1"), false)).ticks(2);
+
+        assertThat(problems()).isEmpty();
+        assertThat(windows.status().getVms(0).getMessage())
+                .isEqualTo("its Windows cluster reports it as offline on HV2");
+    }
+
+    @Test
+    void aNodeWithoutAnAgentAVolumeAndARoleAreOneProblemEach() {
+        windows.monitorAll();
+        windows.node("HV4", WindowsNodeState.DOWN);
+        windows.volume(VolumeState.NO_ACCESS);
+        windows.role("r2", "HV2", RoleState.FAILED);
+        cluster.ticks(2);
+
+        assertThat(problems())
+                .extracting(Fault::key, Fault::isCritical, Fault::remedy)
+                .containsExactly(
+                        tuple("windows_cluster_degraded/node HV4 of WIN", false, FaultRemedy.CHECK_WINDOWS_NODE),
+                        tuple("windows_cluster_degraded/volume csv1 of WIN", true, FaultRemedy.CHECK_VOLUME),
+                        tuple("windows_cluster_degraded/role r2 group of WIN", true, FaultRemedy.START_ROLE));
+        assertThat(WindowsFaults.of(windows.seenBy("HV1")))
+                .extracting(Fault::key)
+                .isEqualTo(keys());
+    }
+
+    @Test
+    void aStoppedClusterServiceIsOneProblem() {
+        windows.node("HV2", WindowsNodeState.DOWN);
+        cluster.ticks(2);
+
+        assertThat(keys()).containsExactly("windows_cluster_degraded/node HV2 of WIN");
+        assertThat(news()).as("its role still runs").isEmpty();
+
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        cluster.ticks(2);
+        assertThat(news())
+                .containsExactly("hv2 is out of its Windows cluster: Windows restarted 1 role; now running on hv3: r2");
+
+        windows.node("HV2", WindowsNodeState.UP);
+        cluster.ticks(2);
+        assertThat(keys()).isEmpty();
+        assertThat(news()).singleElement().asString().startsWith("hv2 was out of its Windows cluster");
+    }
+
+    @Test
+    void theHostOfARollingUpdateMayBeOutDuringItsTurn() {
+        NodeId host = new NodeId("hv2");
+        Maintenance run = new Maintenance(
+                1, "me", List.of(host), Maintenance.Stage.WORKING, 1, List.of(), Map.of(), false, Optional.empty());
+        MaintenanceLead lead = MaintenanceLead.NONE.withTurn(
+                Optional.of(new HostTurn(host, new OperationId("op1"), Optional.empty(), List.of(), List.of())));
+        windows.node("HV2", WindowsNodeState.JOINING);
+        cluster.hear();
+        assertThat(keys()).containsExactly("windows_cluster_degraded/node HV2 of WIN");
+
+        cluster.settings(cluster.settings().withMaintenance(run, lead));
+
+        assertThat(keys()).noneMatch(key -> key.startsWith("windows_cluster"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aDeadHostIsOneProblemAndItsRolesAreNewsToTheNextCoordinatorToo(boolean areMonitored) {
+        windows.role("r4", "HV2", RoleState.ONLINE);
+        if (areMonitored) {
+            windows.monitorAll();
+        }
+        cluster.ticks(2).host("hv2").powerOff();
+        windows.node("HV2", WindowsNodeState.DOWN);
+        cluster.newCoordinator().ticks(60);
+        assertThat(news()).containsExactly("hv2 is down: 2 roles not started yet; not started yet: r2, r4");
+
+        windows.role("r2", "HV3", RoleState.ONLINE);
+        windows.role("r4", "HV1", RoleState.FAILED);
+        cluster.newCoordinator().ticks(30);
+
+        assertThat(news())
+                .containsExactly(
+                        "hv2 is down: Windows restarted 1 role, 1 role still down; still down: r4; now running on hv3: r2");
+        assertThat(keys())
+                .containsExactlyInAnyOrder(
+                        "node_down/hv2", "quorum_at_risk/", "windows_cluster_degraded/role r4 group of WIN");
+        assertThat(windows.status().getNodes(1).getMessage()).isEqualTo("it failed, and Windows fails its roles over");
+        assertThat(windows.status().getNodes(1).getOtherVmsList()).isEmpty();
+        assertThat(cluster.reasons())
+                .filteredOn(event -> event.topic() == Topic.VM)
+                .extracting(Reason::kind, Reason::subject)
+                .containsExactly(
+                        tuple(EventKind.VM_LOST_ITS_HOST, "r2"),
+                        tuple(EventKind.VM_LOST_ITS_HOST, "r4"),
+                        tuple(EventKind.VM_WORKS_AGAIN, "r2"));
+    }
+
+    @Test
+    void theLastReportOfADeadHostDoesNotCount() {
+        cluster.host("hv1").powerOff();
+        windows.node("HV1", WindowsNodeState.DOWN);
+        windows.role("r1", "HV3", RoleState.ONLINE);
+        cluster.tick();
+
+        assertThat(roles())
+                .extracting(WindowsClusterPart::getName, WindowsClusterPart::getHost)
+                .containsExactly(tuple("r1", "hv3"), tuple("r2", "hv2"), tuple("r3", "hv3"));
+        assertThat(windows.status().getNodes(0).getWindows().getStateInCluster())
+                .isEqualTo("down");
+        assertThat(windows.status().getNodes(2).getWindows().getRolesList()).containsExactly("r1", "r3");
+    }
+
+    @Test
+    void aRoleThatTwoHostsListIsWhereItsGuestRuns() {
+        WindowsCluster earlier = windows.seenBy("HV1");
+        windows.role("r1", "HV2", RoleState.ONLINE);
+        cluster.host("hv1").windows(new WindowsMembership(earlier, Optional.empty(), ""));
+        cluster.tick();
+
+        assertThat(roles()).extracting(WindowsClusterPart::getOwner).containsExactly("HV2", "HV2", "HV3");
+    }
+
+    @Test
+    void aLiveMigrationBeforeAShutdownIsNoFailover() {
+        windows.node("HV1", WindowsNodeState.DRAINING);
+        windows.role("r1", "HV2", RoleState.ONLINE);
+        cluster.tick();
+        cluster.host("hv1").powerOff();
+        windows.node("HV1", WindowsNodeState.DOWN);
+        cluster.ticks(60);
+
+        assertThat(keys()).contains("node_down/hv1");
+        assertThat(news()).isEmpty();
+    }
+
+    @Test
+    void aHostWhoseAgentAloneIsSilentKeepsItsRoles() {
+        cluster.host("hv2").cut(true);
+        cluster.ticks(90);
+
+        assertThat(problems())
+                .filteredOn(problem -> problem.kind() == FaultKind.NODE_DOWN)
+                .extracting(Fault::cause, Fault::vms)
+                .containsExactly(tuple(Cause.HOST_MAY_BE_RUNNING, List.of(new VmId("r2"))));
+        assertThat(roles())
+                .extracting(WindowsClusterPart::getName, WindowsClusterPart::getState)
+                .contains(tuple("r2", "unknown"));
+        assertThat(news()).isEmpty();
+    }
+
+    @Test
+    void aRoleCanFailOverWhileAnotherNodeIsUp() {
+        windows.monitorAll();
+        assertThat(windows.status().getVmsList())
+                .hasSize(3)
+                .allMatch(vm -> vm.getWindowsRole()
+                        && vm.getFailover().getPossible()
+                        && vm.getFailover().getByWindows());
+
+        windows.node("HV2", WindowsNodeState.PAUSED);
+        windows.node("HV3", WindowsNodeState.PAUSED);
+        cluster.tick();
+
+        assertThat(windows.status().getVmsList())
+                .extracting(vm -> vm.getFailover().getPossible())
+                .containsExactly(false, true, true);
+    }
+
+    @Test
+    void twoHostsNeedAWitnessOnlyForVmsOfDroversOwn() {
+        WindowsModel pair = new WindowsModel(2);
+        assertThat(pair.status().getAdviceList())
+                .doesNotContain(FaultCatalog.NO_WITNESS)
+                .anyMatch(advice -> advice.endsWith("drover vm add --all --care watched"));
+
+        pair.monitorAll();
+        assertThat(pair.status().getProblemsList()).isEmpty();
+        assertThat(pair.status().getQuorum().getUnneeded()).isTrue();
+        assertThat(pair.status().getAdviceList())
+                .noneMatch(advice -> advice.contains("witness") || advice.contains("--care"));
+
+        pair.cluster.running("own", "hv1", 1);
+        assertThat(pair.status().getQuorum().getUnneeded()).isFalse();
+        assertThat(pair.status().getAdviceList()).contains(FaultCatalog.NO_WITNESS);
+    }
+}
