@@ -33,6 +33,8 @@ import io.drover.proto.v1.FailOverReplicasRequest;
 import io.drover.proto.v1.FailOverReplicasResponse;
 import io.drover.proto.v1.FenceNodeRequest;
 import io.drover.proto.v1.FenceNodeResponse;
+import io.drover.proto.v1.GetCapacityRequest;
+import io.drover.proto.v1.GetCapacityResponse;
 import io.drover.proto.v1.GetConfigRequest;
 import io.drover.proto.v1.GetConfigResponse;
 import io.drover.proto.v1.GetOperationRequest;
@@ -117,6 +119,8 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
     static final String EFFECT = "it is changed as requested";
 
     private QuorumStatus quorum = AdministrationSamples.quorum();
+
+    volatile GetCapacityResponse capacity = GetCapacityResponse.getDefaultInstance();
 
     public FakeCluster() throws IOException {
         this(0);
@@ -537,6 +541,11 @@ public final class FakeCluster extends ClusterServiceGrpc.ClusterServiceImplBase
                 request,
                 observer,
                 () -> GetQuorumResponse.newBuilder().setQuorum(quorum).build());
+    }
+
+    @Override
+    public void getCapacity(GetCapacityRequest request, StreamObserver<GetCapacityResponse> observer) {
+        answer(request, observer, () -> capacity);
     }
 
     @Override

@@ -61,7 +61,8 @@ final class RoleWork {
         return switch (role.get().state()) {
             case FAILED -> OutageCause.CRASHED;
             case OFFLINE -> OutageCause.STOPPED;
-            case ONLINE, PARTLY_ONLINE, PENDING, UNKNOWN -> byRecord;
+            case UNKNOWN -> byRecord.isPlanned() ? OutageCause.UNSEEN : byRecord;
+            case ONLINE, PARTLY_ONLINE, PENDING -> byRecord;
         };
     }
 }

@@ -61,6 +61,10 @@ public final class NodeDetails {
                     Integer.toUnsignedString(node.getCpus()) + ", load " + Quantities.percent(node.getCpuLoad()));
         }
         details.line("vms", node.getVmsCount() == 0 ? "none" : String.join(", ", node.getVmsList()));
+        if (node.hasWindows()) {
+            details.line("windows", WindowsView.place(node.getWindows()));
+            details.line("roles", String.join(", ", node.getWindows().getRolesList()));
+        }
         details.line("switches", String.join(", ", node.getSwitchesList()));
         node.getSharesList().forEach(share -> details.line("storage", share.getShare() + ": " + reach(share)));
         node.getFaultsList()

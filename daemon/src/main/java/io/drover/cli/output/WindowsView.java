@@ -1,5 +1,6 @@
 package io.drover.cli.output;
 
+import io.drover.proto.v1.NodeWindowsStatus;
 import io.drover.proto.v1.WindowsCluster;
 import io.drover.proto.v1.WindowsClusterPart;
 import java.util.LinkedHashMap;
@@ -18,6 +19,14 @@ public final class WindowsView {
                         + "), which Windows fails over";
         return cluster.getName() + ": " + Quantities.count(cluster.getNodesCount(), "node") + " ("
                 + states(cluster.getNodesList()) + "), " + roles;
+    }
+
+    /** Says how a host stands in its Windows cluster. */
+    static String place(NodeWindowsStatus host) {
+        String state = host.getStateInCluster().isEmpty() ? host.getState() : host.getStateInCluster();
+        return host.getNode() + " is " + state + " in "
+                + (host.getCluster().isEmpty() ? "its Windows cluster" : host.getCluster())
+                + (host.getTrouble().isEmpty() ? "" : ": " + host.getTrouble());
     }
 
     private static String states(List<WindowsClusterPart> parts) {

@@ -7,6 +7,7 @@ import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.report.Survey;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.Assignments;
 import io.drover.model.vm.DesiredState;
@@ -96,6 +97,8 @@ class NodeWorld {
     Instant now = Instant.parse("2030-01-01T00:00:00Z");
     /** Whether registrations are handed over, once the core has begun. */
     boolean hasRegistrations;
+    /** What the hypervisor says to surveys; they fail if it is empty. */
+    Optional<Survey> surveyed = Optional.empty();
     /** What the hypervisor says to the next hand-over; done if empty. */
     Optional<String> handOverFails = Optional.empty();
     /** The other node has them already: they stay here. */
@@ -316,7 +319,7 @@ class NodeWorld {
                     ? new NodeEvent.RecordNotRead(read.vm(), read.id(), "away")
                     : new NodeEvent.RecordRead(read.vm(), read.id(), Optional.ofNullable(store.get(read.vm())));
         } else if (decision instanceof NodeDecision.TakeSurvey survey) {
-            return new NodeEvent.Surveyed(survey.id(), Optional.empty());
+            return new NodeEvent.Surveyed(survey.id(), surveyed);
         } else if (decision instanceof NodeDecision.Poll poll) {
             return hypervisor.poll(poll);
         } else if (decision instanceof NodeDecision.Commit commit) {

@@ -55,6 +55,10 @@ public record Explanation(List<String> sentences, List<Candidate> candidates) {
         String name = vm.id().value();
         sentences.add(name + " is " + words(condition.state()) + place(vm)
                 + (condition.message().isEmpty() ? "" : ": " + condition.message()));
+        if (vm.spec().isRole()) {
+            sentences.add("it is a role of a Windows failover cluster, which places it and fails it over");
+            return new Explanation(sentences, List.of());
+        }
         new Arrivals(view).of(vm).ifPresent(arrival -> sentences.add(arrival.why()));
         sentences.addAll(preferences(vm, view));
         if (vm.desired() != DesiredState.RUNNING || condition.state() != VmState.RUNNING) {
