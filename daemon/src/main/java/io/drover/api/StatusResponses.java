@@ -256,7 +256,6 @@ public final class StatusResponses {
         }
         node.record().openFaults().forEach(fault -> status.addFaults(NodeCodec.toProto(fault)));
         node.live().ifPresent(live -> fillLive(status, live));
-        WindowsResponses.of(node, view).ifPresent(status::setWindows);
         fillUpdate(status, new UpdatedHost(view, node));
         return status;
     }

@@ -2,48 +2,20 @@ package io.drover.api;
 
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.MaintenanceState;
-import io.drover.engine.coordinator.view.NodeStates;
-import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
-import io.drover.model.report.NodeReport;
 import io.drover.model.windows.WindowsCluster;
-import io.drover.model.windows.WindowsMembership;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
 import io.drover.proto.v1.NodeWindowsStatus;
-import java.util.Optional;
 
 /** Adds the Windows failover clusters to a status. Pure. */
 final class WindowsResponses {
     private WindowsResponses() {}
 
-    /** Returns a node's place in its Windows cluster; empty if nothing says that it is in one. */
-    static Optional<NodeWindowsStatus> of(NodeView node, ClusterView view) {
-        Optional<WindowsCluster> reported =
-                node.report().flatMap(NodeReport::windows).map(WindowsMembership::cluster);
-        if (!WindowsClusters.isMember(node) && !new MaintenanceState(view).run().isAt(node.id())) {
-            // Searching the other nodes' reports for each standalone host would take too long in a large cluster.
-            return Optional.empty();
-        }
-        WindowsHost windows = new WindowsHost(view, node);
-        return windows.cluster()
-                .or(() -> Optional.of(WindowsCluster.unknown(WindowsClusters.nameOf(node), "its agent does not report")).filter(unused -> WindowsClusters.isMember(node)))
-                .map(cluster -> NodeWindowsStatus.newBuilder()
-                        .setCluster(reported.orElse(cluster).name())
-                        .setNode(cluster.self())
-                        .setState(cluster.ownState().text())
-                        .setTrouble(cluster.trouble())
-                        .setPausedByDrover(node.record().windowsPause().isPresent())
-                        .setUpdateHoldup(windows.updateHoldup().orElse(""))
-                        .setRefusal(WindowsDrains.refusal(view, node.id()).orElse(""))
-                        .build());
-    }
-
-    /** Adds each Windows cluster, and gives the nodes that the status already has their roles. */
+    /** Adds each Windows cluster, and gives the nodes that the status already has their places in it. */
     static void addTo(GetStatusResponse.Builder status, ClusterView view) {
         WindowsClusters windows = new WindowsClusters(view);
         for (WindowsCluster cluster : windows.all()) {
@@ -55,16 +27,29 @@ final class WindowsResponses {
             status.addWindowsClusters(shown);
         }
         for (NodeStatus.Builder node : status.getNodesBuilderList()) {
-            NodeView host = view.node(new NodeId(node.getName())).orElseThrow();
-            windows.of(host).filter(unused -> node.hasWindows()).ifPresent(cluster -> {
-                String name = WindowsClusters.nameOf(host);
-                NodeWindowsStatus.Builder place = node.getWindowsBuilder()
-                        .setStateInCluster(cluster.stateOf(name).text());
-                cluster.roles().stream()
-                        .filter(role -> role.owner().equalsIgnoreCase(name))
-                        .forEach(role -> place.addRoles(role.name()));
-            });
+            WindowsHost host = new WindowsHost(
+                    view, windows, view.node(new NodeId(node.getName())).orElseThrow());
+            host.cluster().ifPresent(seen -> node.setWindows(place(host, seen)));
         }
+    }
+
+    private static NodeWindowsStatus.Builder place(WindowsHost host, WindowsCluster seen) {
+        NodeWindowsStatus.Builder place = NodeWindowsStatus.newBuilder()
+                .setCluster(seen.name())
+                .setNode(seen.self())
+                .setState(seen.ownState().text())
+                .setTrouble(seen.trouble())
+                .setPausedByDrover(host.host().record().windowsPause().isPresent())
+                .setUpdateHoldup(host.updateHoldup().orElse(""))
+                .setRefusal(WindowsDrains.refusal(host.view(), host.host().id()).orElse(""));
+        host.windows().of(host.host()).ifPresent(cluster -> {
+            place.setCluster(cluster.name())
+                    .setStateInCluster(cluster.stateOf(seen.self()).text());
+            cluster.roles().stream()
+                    .filter(role -> role.owner().equalsIgnoreCase(seen.self()))
+                    .forEach(role -> place.addRoles(role.name()));
+        });
+        return place;
     }
 
     private static String hostOf(String windowsNode, WindowsClusters windows) {

@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
@@ -280,9 +281,10 @@ public final class MaintenanceOrders {
     private static List<String> obstacles(
             ClusterView view, Request.Context dryRun, List<NodeId> hosts, MaintenanceOrder order) {
         List<String> found = new ArrayList<>();
+        WindowsClusters windows = new WindowsClusters(view);
         for (NodeId host : hosts) {
             view.node(host)
-                    .flatMap(node -> new WindowsHost(view, node).updateHoldup())
+                    .flatMap(node -> new WindowsHost(view, windows, node).updateHoldup())
                     .ifPresent(why -> found.add(host + ": its update would wait, because " + why));
             Request.Drain drain = new Request.Drain(dryRun, host, Optional.empty(), Optional.empty(), order.policy());
             if (NodeRequests.drain(view, drain) instanceof Verdict.Planned planned) {

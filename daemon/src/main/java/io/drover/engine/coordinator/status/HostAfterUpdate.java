@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Resumes;
 import io.drover.engine.coordinator.view.UpdatedHost;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
@@ -155,8 +156,9 @@ public final class HostAfterUpdate {
         List<WindowsCluster.Role> roles = windows.allRoles().stream()
                 .filter(role -> groups.contains(role.group()) && role.state() != RoleState.OFFLINE)
                 .toList();
-        List<WindowsCluster.Role> here =
-                windows.cluster().map(WindowsCluster::roles).orElse(List.of());
+        List<WindowsCluster.Role> here = windows.allRoles().stream()
+                .filter(role -> role.owner().equalsIgnoreCase(WindowsClusters.nameOf(host)))
+                .toList();
         Optional<Shortfall> notRunning = roles.stream()
                 .filter(role -> role.state() != RoleState.ONLINE)
                 .map(role -> role.state() == RoleState.FAILED && here.contains(role)

@@ -66,6 +66,8 @@ final class PlannedFaults {
             case NODE_AWAY, NODE_DOWN -> isOfHost && isBooting();
             case NODE_UNHEALTHY -> isOfHost && fault.cause() != Cause.HARDWARE_FAULT && isBooting();
             case WINDOWS_CLUSTER -> isOfHost && isRebooting;
+            case WINDOWS_CLUSTER_DEGRADED ->
+                isOnHost && isRebooting && fault.vms().isEmpty();
             case QUORUM_AT_RISK, VM_UNMONITORED -> isOnHost && isBooting();
             case VM_KEPT -> isStoppedForUpdate(fault) && (isRebooting || new UpdatedHost(view, host).isUp());
             case VM_DOWN, VM_PAUSED, VM_HUNG -> isStoppedForUpdate(fault) && isOnHost && isStarting(fault);

@@ -3,9 +3,7 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
-import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
-import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -55,16 +53,11 @@ final class WindowsProblems {
         }
         NodeView host = known.get();
         NodeState state = NodeStates.of(host, view);
-        if (state == NodeState.DOWN || state == NodeState.ISOLATED || isBeingUpdated(host, view)) {
+        if (state == NodeState.DOWN || state == NodeState.ISOLATED) {
             return Optional.empty();
         }
         Fault ofHost = fault.affecting(List.of(host.id()), fault.vms());
         return Optional.of(host.record().windows().roles().isEmpty() ? ofHost : ofHost.because(Cause.WINDOWS_FAILOVER));
-    }
-
-    /** A rolling update waits for its host to rejoin, and reports it if the host does not. */
-    private static boolean isBeingUpdated(NodeView host, ClusterView view) {
-        return new UpdatedHost(view, host).turn().isPresent() && host.record().drainStatus() != DrainStatus.IN_PROGRESS;
     }
 
     private static Optional<Fault> ofMembership(NodeRecord node, WindowsMembership windows) {

@@ -14,6 +14,8 @@ import io.drover.model.node.HealthLevel;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationState;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.GuestState;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
@@ -34,13 +36,20 @@ class WindowsDrainsTest {
     private final ClusterModel cluster = ClusterModel.of(3).running("vm1", "hv1", 4);
     private Optional<WindowsOrder> obeyed = Optional.empty();
     private String refusal = "";
+    private WindowsNodeState partner = WindowsNodeState.UP;
 
     private void windowsSays(WindowsNodeState state, String... roles) {
         List<WindowsCluster.Role> own = Stream.of(roles)
                 .map(role -> new WindowsCluster.Role(role, role, "HV1", RoleState.ONLINE))
                 .toList();
         report(new WindowsCluster(
-                "HV1", "WIN", List.of(new WindowsCluster.Node("hv1", state)), own, List.of(), List.of(), ""));
+                "HV1",
+                "WIN",
+                List.of(new WindowsCluster.Node("hv1", state), new WindowsCluster.Node("hv2", partner)),
+                own,
+                List.of(),
+                List.of(),
+                ""));
     }
 
     private void report(WindowsCluster windows) {
@@ -155,6 +164,76 @@ class WindowsDrainsTest {
         assertThat(cluster.ticks(20).operation(drain).state()).isEqualTo(OperationState.RUNNING);
         assertThat(order()).isEmpty();
         assertThat(cluster.end(drain).state()).isEqualTo(end);
+    }
+
+    @Test
+    void anUpdateWaitsOutARefusalUntilItsDeadlineAndStopsNoVmMeanwhile() {
+        cluster.settings(cluster.settings().withFeatureLevel(FeatureLevel.NEWEST));
+        cluster.ask(Requests.set("vm1", "possibleOwners", "hv1"));
+        windowsSays(WindowsNodeState.UP);
+        OperationId drain = cluster.begin(new Request.Drain(
+                        Requests.ADMIN,
+                        HV1,
+                        Optional.empty(),
+                        Optional.of(Duration.ofMinutes(5)),
+                        DrainPolicy.DEFAULT.withImmovable(Immovable.SHUT_DOWN))
+                .forUpdate());
+        refuse();
+
+        cluster.ticks(240);
+        assertThat(cluster.operation(drain).state()).isEqualTo(OperationState.RUNNING);
+        assertThat(cluster.host("hv1").guest("vm1")).contains(GuestState.RUNNING);
+        assertThat(WindowsDrains.refusal(cluster.view(), HV1))
+                .contains("its Windows cluster refuses to pause it: degraded");
+
+        assertThat(cluster.end(drain).message()).contains("refused (degraded)", "Suspend-ClusterNode");
+    }
+
+    @Test
+    void anEvacuationWaitsOutARefusal() {
+        windowsSays(WindowsNodeState.UP, "role");
+        OperationId evacuation = cluster.begin(Requests.evacuate("hv1"));
+        refuse("role");
+        assertThat(cluster.ticks(300).operation(evacuation).state()).isEqualTo(OperationState.RUNNING);
+
+        refusal = "";
+        windowsSays(WindowsNodeState.DRAINED);
+
+        assertThat(cluster.end(evacuation).state()).isEqualTo(OperationState.COMPLETED);
+    }
+
+    @Test
+    void aRefusedResumeKeepsItsFailback() {
+        windowsSays(WindowsNodeState.UP, "role");
+        OperationId drain = drainUntilOrdered();
+        windowsSays(WindowsNodeState.DRAINED);
+        cluster.end(drain);
+        OperationId resume = cluster.begin(Requests.resume("hv1", FailbackMode.IMMEDIATE));
+        obeyed = Optional.of(new WindowsOrder(drain, Optional.of(FailbackMode.IMMEDIATE)));
+        refusal = "busy";
+        windowsSays(WindowsNodeState.DRAINED);
+
+        assertThat(cluster.end(resume).state()).isEqualTo(OperationState.FAILED);
+        assertThat(order()).isEqualTo(obeyed);
+    }
+
+    private void refuse(String... roles) {
+        cluster.until(() -> order().isPresent(), Duration.ofSeconds(5));
+        obeyed = order();
+        refusal = "degraded";
+        windowsSays(WindowsNodeState.UP, roles);
+    }
+
+    @Test
+    void theLastNodeOfAWindowsClusterIsNotPausedForItsHealth() {
+        cluster.end(cluster.begin(Requests.migrateTo("vm1", "hv2")));
+        partner = WindowsNodeState.DOWN;
+        windowsSays(WindowsNodeState.UP, "role");
+
+        cluster.host("hv1").health(HealthLevel.CRITICAL);
+        cluster.ticks(120);
+
+        assertThat(cluster.node("hv1").windowsPause()).isEmpty();
     }
 
     @Test

@@ -107,19 +107,23 @@ class WindowsHealthTest {
     }
 
     @Test
-    void theHostOfARollingUpdateMayBeOutDuringItsTurn() {
+    void theHostOfARollingUpdateIsExpectedToBeOutAfterItsReboot() {
         NodeId host = new NodeId("hv2");
         Maintenance run = new Maintenance(
                 1, "me", List.of(host), Maintenance.Stage.WORKING, 1, List.of(), Map.of(), false, Optional.empty());
-        MaintenanceLead lead = MaintenanceLead.NONE.withTurn(
-                Optional.of(new HostTurn(host, new OperationId("op1"), Optional.empty(), List.of(), List.of())));
+        MaintenanceLead lead = MaintenanceLead.NONE.withTurn(Optional.of(new HostTurn(
+                host,
+                new OperationId("op1"),
+                Optional.of(new HostTurn.OrderedReboot(cluster.now(), "")),
+                List.of(),
+                List.of())));
         windows.node("HV2", WindowsNodeState.JOINING);
         cluster.hear();
         assertThat(keys()).containsExactly("windows_cluster_degraded/node HV2 of WIN");
 
         cluster.settings(cluster.settings().withMaintenance(run, lead));
 
-        assertThat(keys()).noneMatch(key -> key.startsWith("windows_cluster"));
+        assertThat(FaultMessages.problems(windows.status())).singleElement().matches(Fault::isPlanned);
     }
 
     @ParameterizedTest

@@ -9,6 +9,7 @@ import io.drover.engine.coordinator.view.HostHealth;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.OtherVms;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.placement.Choice;
 import io.drover.model.NodeId;
 import io.drover.model.event.EventKind;
@@ -98,7 +99,7 @@ public final class Evacuations {
         List<VmRecord> here = round.vms().placedOn(node).stream()
                 .filter(vm -> !vm.spec().isWatched() && !vm.isParked())
                 .toList();
-        int count = here.size() + OtherVms.roles(round.view(), node).size();
+        int count = here.size() + rolesThatCanLeave(round.view(), node);
         if (count == 0 || isBeingEmptied(round, node) || rests(round, node, here, restarts)) {
             return;
         }
@@ -120,6 +121,16 @@ public final class Evacuations {
                                 "is evacuating its " + count
                                         + (restarts ? " VMs by restarting them elsewhere: " : " VMs: ") + why)
                         .in(evacuation.id()));
+    }
+
+    /** Pausing the last node of a Windows cluster would only keep its roles from being restarted there. */
+    private static int rolesThatCanLeave(ClusterView view, NodeId node) {
+        int roles = OtherVms.roles(view, node).size();
+        return roles > 0
+                        && new WindowsClusters(view)
+                                .hasOtherNodeUp(view.node(node).orElseThrow())
+                ? roles
+                : 0;
     }
 
     /** Cancels a node's automatic evacuation. */
@@ -173,7 +184,7 @@ public final class Evacuations {
             return true;
         }
         return !ofNode.isEmpty()
-                && OtherVms.roles(round.view(), node).isEmpty()
+                && rolesThatCanLeave(round.view(), node) == 0
                 && here.stream().noneMatch(vm -> canLeave(round, node, vm, restarts));
     }
 
