@@ -193,6 +193,11 @@ public final class Onlooker implements Function<String, Map<String, List<String>
         }
 
         @Override
+        public List<Fault> problemsAlone(Fault why) {
+            return List.of(why);
+        }
+
+        @Override
         public boolean answers(String address) {
             return false;
         }

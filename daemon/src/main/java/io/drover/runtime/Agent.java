@@ -308,7 +308,7 @@ final class Agent implements AutoCloseable {
                 .join();
         closing.add("new VMs", new NewVms(config.node(), newGuests, service, clock, reasons).start());
         coordination.start();
-        Notifications notifications = new Notifications(config, service, channels, metrics, reasons, clock);
+        Notifications notifications = new Notifications(config, service, access, channels, metrics, reasons, clock);
         IntegrationUsers users = new IntegrationUsers(
                 config,
                 folder.home(config.advertisedGrpc().toString()),

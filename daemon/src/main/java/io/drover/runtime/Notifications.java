@@ -49,6 +49,7 @@ import java.util.function.Consumer;
 record Notifications(
         AgentConfig config,
         ClusterServiceServer service,
+        AgentAccess access,
         Channels channels,
         DroverMetrics metrics,
         Reasons reasons,
@@ -157,6 +158,11 @@ record Notifications(
         } catch (RequestException | CompletionException | RejectedExecutionException e) {
             return Optional.empty();
         }
+    }
+
+    @Override
+    public List<Fault> problemsAlone(Fault why) {
+        return FaultMessages.all(access.withoutCoordinator(GetStatusResponse.newBuilder(), why));
     }
 
     @Override

@@ -93,7 +93,7 @@ final class FaultTracker {
                 Duration least = mayFailOver && group.all().anyMatch(FaultTracker::isFailingOver)
                         ? FAILOVER_WAIT
                         : Duration.ZERO;
-                if (lasting(untold, awaitsWindows ? WINDOWS_FAILOVER_WAIT : least, time)
+                if (lasting(untold, awaitsWindows ? windowsWait(group) : least, time)
                         .isEmpty()) {
                     awaitsFailover |= !untold.isEmpty();
                 } else {
@@ -131,6 +131,13 @@ final class FaultTracker {
                 : told.values().stream()
                         .filter(fault -> !present.contains(fault.key()))
                         .toList();
+    }
+
+    /** A cluster without a coordinator cannot react to anything else, so that news does not wait for Windows. */
+    private static Duration windowsWait(FaultGroup group) {
+        return group.all().anyMatch(fault -> fault.kind() == FaultKind.NO_COORDINATOR)
+                ? ELECTION_WAIT
+                : WINDOWS_FAILOVER_WAIT;
     }
 
     private static boolean isFailingOver(Fault fault) {

@@ -48,6 +48,9 @@ public final class Notifier {
         /** Returns the cluster's problems and news; empty if there is no answer. */
         Optional<List<Fault>> problems();
 
+        /** Returns the problems and news that this node can see by itself, given why it has no coordinator. */
+        List<Fault> problemsAlone(Fault why);
+
         /** Whether the agent at this host:port answers. */
         boolean answers(String address);
 
@@ -104,7 +107,7 @@ public final class Notifier {
             // The cluster is only being set up.
             return;
         }
-        News news = news(List.of(FaultCatalog.cutOff(agent.self())), Duration.ZERO);
+        News news = news(agent.problemsAlone(FaultCatalog.cutOff(agent.self())), Duration.ZERO);
         boolean isNewcomer = agent.now().isBefore(newcomerUntil);
         boolean isLeftToAnother = !news.isEmpty()
                 && told.agents().stream()

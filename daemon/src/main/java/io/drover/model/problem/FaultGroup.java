@@ -86,7 +86,7 @@ public record FaultGroup(Fault lead, List<Fault> others) {
                 .filter(Objects::nonNull)
                 .findFirst();
         return switch (problem.kind()) {
-            case QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
+            case NO_COORDINATOR, QUORUM_AT_RISK, FENCING_ON_HOLD, VM_UNMONITORED, VM_KEPT -> ofItsNodes;
             case VM_DOWN, VM_HUNG, VM_PAUSED -> ofItsNodes.or(() -> Optional.ofNullable(ofVms.get(problem.subject())));
             case NODE_DOWN, DRAIN_FAILED, MAINTENANCE_FAILED, UPDATE_MISSED, FENCING_DEVICE, WINDOWS_CLUSTER ->
                 Optional.ofNullable(ofHosts.get(problem.subject()));

@@ -1,5 +1,6 @@
 package io.drover.model.problem;
 
+import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.text.Printable;
 import io.drover.model.text.Summaries;
@@ -37,6 +38,15 @@ public final class WindowsFaults {
                 + (stranded.isEmpty() ? "" : ", and has not failed over " + Summaries.names(stranded));
         return fault(cluster, "node " + node.name(), Cause.WINDOWS_NODE_OUT, text)
                 .affecting(List.of(), stranded);
+    }
+
+    /** Explains the lack of a coordinator by the nodes that their Windows cluster counts as out. */
+    public static Fault withoutCoordinator(Fault known, List<NodeId> out) {
+        String text = "there is no coordinator while " + Summaries.names(out) + (out.size() == 1 ? " is" : " are")
+                + " away: Windows still fails its roles over, but Drover cannot drain, evacuate or update a host";
+        return Fault.of(FaultKind.NO_COORDINATOR, known.subject(), text)
+                .because(Cause.NO_ZOOKEEPER)
+                .affecting(out, List.of());
     }
 
     /** Returns the faults of volumes, and then those of roles. */

@@ -8,11 +8,15 @@ import io.drover.coordination.NoticeBoard;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Reason;
+import io.drover.model.maintenance.Maintenance;
+import io.drover.model.maintenance.UpdateHistory;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.FailoverOutcome;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.LegacyMessages;
+import io.drover.model.vm.VmState;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -236,6 +240,51 @@ class NotifierTest {
     }
 
     @Test
+    void aGoodUpdateIsOneMessageThatIsNoWarning() {
+        Maintenance run = Maintenance.NONE.followedBy(List.of(new NodeId("hv9")));
+        last(300, List.of(FaultCatalog.vmKept(new VmId("db"), run.current()).planned(true)));
+        last(600, List.of(FaultCatalog.maintenanceEnded(run.afterSuccess(), Instant.EPOCH)));
+
+        assertThat(messages)
+                .map(Notification::title)
+                .containsExactly(
+                        "[prod] INFO: the maintenance run has ended at 1970-01-01T00:00:00Z with 1 host updated");
+    }
+
+    @Test
+    void aProblemThatBecomesPlannedIsNotOver() {
+        last(30, List.of(unhealthy(Cause.FAILING_PROBE)));
+        last(300, List.of(unhealthy(Cause.FAILING_PROBE).planned(true)));
+
+        assertThat(received).containsExactly("hv1 +node_unhealthy/hv9");
+    }
+
+    @Test
+    void aFailedUpdateIsOneMessageThatNamesTheCause() {
+        NodeId host = new NodeId("hv9");
+        String why = "VM db has failed on it: the hypervisor is not running";
+        Maintenance run = Maintenance.NONE
+                .followedBy(List.of(host, new NodeId("hv1")))
+                .after(new Maintenance.Setback(Maintenance.Setback.Kind.FAILED, why));
+        Fault failed = FaultCatalog.updateMissed(host, new UpdateHistory.Miss(Instant.EPOCH, why, false, true));
+        Fault down = FaultCatalog.ofVm(FaultKind.VM_DOWN, new VmId("db"), VmState.FAILED, "")
+                .affecting(List.of(host), List.of());
+        last(3, List.of(failed, down));
+        last(
+                600,
+                List.of(
+                        FaultCatalog.maintenanceStopped(run, "too many hosts have failed"),
+                        failed,
+                        down,
+                        FaultCatalog.maintenanceEnded(run, Instant.EPOCH)));
+
+        assertThat(messages).singleElement().satisfies(message -> {
+            assertThat(message.title()).isEqualTo("[prod] CRITICAL: The update of hv9 has failed");
+            assertThat(message.text()).contains(why, "drover maintenance dismiss hv9");
+        });
+    }
+
+    @Test
     void anElectionIsNotTold() {
         withoutBoard.addAll(agents.keySet());
         pass(15);
@@ -386,6 +435,11 @@ class NotifierTest {
         @Override
         public Optional<List<Fault>> problems() {
             return Optional.of(problems);
+        }
+
+        @Override
+        public List<Fault> problemsAlone(Fault why) {
+            return List.of(why);
         }
 
         @Override

@@ -1,0 +1,126 @@
+package io.drover.api;
+
+import io.drover.engine.coordinator.failover.RoleNotes;
+import io.drover.engine.coordinator.round.Round;
+import io.drover.engine.coordinator.status.Validation;
+import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeView;
+import io.drover.model.NodeId;
+import io.drover.model.node.NodeRecord;
+import io.drover.model.node.VoterSet;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.WindowsFaults;
+import io.drover.model.report.NodeReport;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.model.windows.WindowsState;
+import io.drover.platform.messages.FaultMessages;
+import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeStatus;
+import java.time.Instant;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+
+/**
+ * Tells what a Windows failover cluster knows while Drover has no coordinator, as after the loss of one of two hosts.
+ * Windows has a witness of its own, and goes on. The coordinator's code judges this node's own report together with the
+ * nodes' last known records; nothing is stored, and nothing is decided. Thread-safe.
+ */
+public final class SurvivorStatus {
+    private static final Set<FaultKind> OF_A_NODE = EnumSet.of(FaultKind.NODE_DOWN, FaultKind.NODE_AWAY);
+
+    private static final Set<FaultKind> OF_WINDOWS =
+            EnumSet.of(FaultKind.WINDOWS_CLUSTER, FaultKind.WINDOWS_CLUSTER_DEGRADED, FaultKind.FAILOVER);
+
+    private List<NodeRecord> records = List.of();
+
+    /** Notes the nodes' records, as read while there was a coordinator. */
+    public synchronized void recordsAre(List<NodeRecord> stored) {
+        records = List.copyOf(stored);
+    }
+
+    /**
+     * Adds the Windows cluster, this node, the nodes that Windows counts as out, and their problems and news.
+     *
+     * @param status has the lack of a coordinator as its problem
+     */
+    public synchronized void addTo(GetStatusResponse.Builder status, NodeReport own, Instant now) {
+        if (own.windows().isEmpty()) {
+            return;
+        }
+        Round round = new Round(view(own, now));
+        RoleNotes.advance(round);
+        records = records.stream()
+                .map(node -> round.node(node.id()).orElseThrow())
+                .toList();
+
+        GetStatusResponse.Builder seen = StatusResponses.of(view(own, now), key -> Optional.empty(), Validation.NONE);
+        List<NodeId> out = seen.getNodesList().stream()
+                .filter(node -> !node.getName().equals(own.node().value()) && isOut(node))
+                .map(node -> new NodeId(node.getName()))
+                .toList();
+        Predicate<Fault> isKnown = fault -> OF_WINDOWS.contains(fault.kind())
+                || (OF_A_NODE.contains(fault.kind()) && out.contains(new NodeId(fault.subject())));
+        Stream<Fault> noCoordinator = FaultMessages.problems(status)
+                .map(fault -> out.isEmpty() ? fault : WindowsFaults.withoutCoordinator(fault, out));
+        FaultMessages.setProblems(
+                status,
+                Stream.concat(noCoordinator, FaultMessages.problems(seen).filter(isKnown))
+                        .toList());
+        FaultMessages.setNews(status, FaultMessages.news(seen).filter(isKnown).toList());
+
+        SortedMap<String, NodeStatus> nodes = new TreeMap<>();
+        status.getNodesList().forEach(node -> nodes.put(node.getName(), node));
+        seen.getNodesList().stream()
+                .filter(node -> node.getName().equals(own.node().value()) || isOut(node))
+                .forEach(node -> nodes.put(node.getName(), withStored(node, nodes.getOrDefault(node.getName(), node))));
+        status.clearNodes()
+                .addAllNodes(nodes.values())
+                .clearWindowsClusters()
+                .addAllWindowsClusters(seen.getWindowsClustersList())
+                .setAt(seen.getAt());
+    }
+
+    private static boolean isOut(NodeStatus node) {
+        String state = node.getWindows().getStateInCluster();
+        return !state.isEmpty()
+                && WindowsState.parse(state, WindowsNodeState.UNKNOWN).isOut();
+    }
+
+    /** The records of VMs and voters are not kept here. */
+    private static NodeStatus withStored(NodeStatus node, NodeStatus stored) {
+        return node.toBuilder()
+                .clearVms()
+                .addAllVms(stored.getVmsList())
+                .clearOtherVms()
+                .setVoter(stored.getVoter())
+                .build();
+    }
+
+    private ClusterView view(NodeReport own, Instant now) {
+        SortedMap<NodeId, NodeView> nodes = new TreeMap<>();
+        for (NodeRecord node : records) {
+            Optional<NodeView.Heard> heard = Optional.of(new NodeView.Heard(own, now))
+                    .filter(unused -> node.id().equals(own.node()));
+            nodes.put(node.id(), new NodeView(node, Optional.empty(), heard));
+        }
+        return new ClusterView(
+                0,
+                Instant.EPOCH,
+                now,
+                ClusterSettings.UNSTORED,
+                nodes,
+                Map.of(),
+                new TreeMap<>(),
+                VoterSet.NONE,
+                new TreeMap<>());
+    }
+}
