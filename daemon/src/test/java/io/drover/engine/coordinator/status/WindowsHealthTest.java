@@ -117,6 +117,7 @@ class WindowsHealthTest {
                 Optional.of(new HostTurn.OrderedReboot(cluster.now(), "")),
                 List.of(),
                 List.of())));
+        windows.role("r2", "HV1", RoleState.ONLINE);
         windows.node("HV2", WindowsNodeState.JOINING);
         cluster.hear();
         assertThat(keys()).containsExactly("windows_cluster_degraded/node HV2 of WIN");
