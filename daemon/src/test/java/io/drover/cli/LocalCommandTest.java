@@ -64,6 +64,10 @@ class LocalCommandTest {
         refused("local up --nodes three", "--nodes");
         refused("local up --vms -1", "--vms: -1 (expected: 0 to 1000)");
         refused("local up --hypervisor xen", "--hypervisor: xen (expected: qemu, sim or hyperv-emulated)");
+        refused("local up --windows-cluster", "--hypervisor: qemu with --windows-cluster (expected: hyperv-emulated)");
+        refused("local up --roles 2", "--roles: 2 (expected: --windows-cluster too)");
+        refused("local up --update-command true", "--reboot-command: missing");
+        refused("local up --reboot-command true", "--update-command: missing");
         refused("local up --base-port 80", "--base-port: 80");
         refused("local up --vm-memory 1XB", "size '1XB'");
         refused("local up --start-timeout 0s", "duration '0s'");

@@ -38,27 +38,18 @@ final class ControlEndpoint implements AutoCloseable {
     private final EmulatedHosts hosts;
     private final HttpServer server;
     private final Map<String, Consumer<ControlQuery>> estate;
-    private final Map<String, Supplier<String>> reports = new TreeMap<>(Map.of(
-            "/truth",
-            this::truth,
-            "/touches",
-            this::touches,
-            "/roles",
-            this::roles,
-            "/cluster/state",
-            this::clusterState,
-            "/calls",
-            this::calls,
-            "/counters",
-            this::counters,
-            "/effort",
-            this::effort,
-            "/states",
-            this::states,
-            "/share",
-            this::shareTraffic,
-            "/vms",
-            this::vms));
+    private final Map<String, Supplier<String>> reports = new TreeMap<>(Map.ofEntries(
+            Map.entry("/truth", this::truth),
+            Map.entry("/touches", this::touches),
+            Map.entry("/roles", this::roles),
+            Map.entry("/cluster/state", this::clusterState),
+            Map.entry("/calls", this::calls),
+            Map.entry("/counters", this::counters),
+            Map.entry("/effort", this::effort),
+            Map.entry("/states", this::states),
+            Map.entry("/share", this::shareTraffic),
+            Map.entry("/vms", this::vms),
+            Map.entry("/boots", this::boots)));
 
     /**
      * Opens the port.
@@ -183,6 +174,12 @@ final class ControlEndpoint implements AutoCloseable {
     private String calls() {
         return hosts.hostNames().stream()
                 .map(each -> each + " " + hosts.calls(each) + "\n")
+                .collect(Collectors.joining());
+    }
+
+    private String boots() {
+        return hosts.hostNames().stream()
+                .map(each -> each + " " + hosts.host(each).boots() + "\n")
                 .collect(Collectors.joining());
     }
 

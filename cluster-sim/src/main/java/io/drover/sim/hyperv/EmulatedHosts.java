@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv;
 
+import io.drover.sim.hyperv.host.ClusterStorage;
 import io.drover.sim.hyperv.host.EmulatedHost;
 import io.drover.sim.hyperv.host.FileServer;
 import io.drover.sim.hyperv.host.HostShape;
@@ -7,6 +8,7 @@ import io.drover.sim.hyperv.host.ManualTimeline;
 import io.drover.sim.hyperv.host.MigrationLink;
 import io.drover.sim.hyperv.host.OtherHands;
 import io.drover.sim.hyperv.host.RealTimeline;
+import io.drover.sim.hyperv.host.RolePolicy;
 import io.drover.sim.hyperv.host.Site;
 import io.drover.sim.hyperv.host.Timeline;
 import io.drover.sim.hyperv.host.Vm;
@@ -171,10 +173,28 @@ public final class EmulatedHosts implements AutoCloseable {
 
     /** Returns the template for a VM on the share, whose ID follows from its name. */
     public static VmTemplate spec(String name) {
+        return spec(name, SHARE);
+    }
+
+    private static VmTemplate spec(String name, String folder) {
         String id = UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8))
                 .toString()
                 .toUpperCase(Locale.ROOT);
-        return new VmTemplate(id, name, VM_MEMORY_MIB, 2, SHARE + "\\" + name, SWITCH, true);
+        return new VmTemplate(id, name, VM_MEMORY_MIB, 2, folder + "\\" + name, SWITCH, true);
+    }
+
+    /** Makes all hosts a Windows cluster with a witness, and spreads so many running roles over them. */
+    public void formWindowsCluster(int roles) {
+        synchronized (lock) {
+            site.hosts().forEach(site.cluster()::join);
+            site.cluster().setWitness(true);
+            for (int i = 0; i < roles; i++) {
+                EmulatedHost host = site.hosts().get(i % settings.hosts());
+                Vm vm = host.create(spec("role" + (i + 1), ClusterStorage.VOLUME));
+                host.startNow(vm);
+                site.cluster().addRole(vm.name(), host, vm, RolePolicy.USUAL);
+            }
+        }
     }
 
     private void listen(String name) throws IOException {

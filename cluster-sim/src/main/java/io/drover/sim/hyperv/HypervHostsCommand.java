@@ -57,6 +57,12 @@ public final class HypervHostsCommand implements Callable<Integer> {
     private boolean isOff;
 
     @Option(
+            names = "--windows-cluster",
+            paramLabel = "ROLES",
+            description = "The hosts form a Windows failover cluster with a witness, and so many running roles.")
+    private Optional<Integer> roles = Optional.empty();
+
+    @Option(
             names = "--fresh",
             description = "Hosts have Windows' own defaults, and work only once they are set up. Default: they are.")
     private boolean isFresh;
@@ -176,6 +182,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
         try (EmulatedHosts running = EmulatedHosts.start(settings(directory));
                 ControlEndpoint control = new ControlEndpoint(running, controlPort)) {
             createOff(running);
+            roles.ifPresent(running::formWindowsCluster);
             if (isFresh) {
                 running.hostNames().forEach(name -> new WindowsSetup(running.host(name)).makeFresh());
             }
@@ -222,7 +229,7 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 hasNewerProperties,
                 false,
                 speed,
-                TICK_MIN.plusMillis(vms + Math.max(0, expectedVms)),
+                TICK_MIN.plusMillis(vms + roles.orElse(0) + Math.max(0, expectedVms)),
                 sambaSettings());
     }
 

@@ -45,21 +45,15 @@ final class HypervHosts {
     private HypervHosts() {}
 
     /** Starts the emulator; its addresses go to a file. */
-    static Process start(
-            Path directory,
-            int hosts,
-            int guests,
-            Optional<String> locale,
-            Optional<Path> keytab,
-            Optional<String> searchPath)
+    static Process start(Path directory, LocalCluster.Wish wish, Optional<Path> keytab, Optional<String> searchPath)
             throws IOException {
         List<String> command = new ArrayList<>(List.of(
                 program(searchPath).toString(),
                 NAME,
                 "--hosts",
-                Integer.toString(hosts),
+                Integer.toString(wish.nodes()),
                 "--vms",
-                Integer.toString(guests),
+                Integer.toString(wish.guests()),
                 // The cluster starts them, as it does the guests of other hypervisors.
                 "--off",
                 "--storage",
@@ -67,7 +61,8 @@ final class HypervHosts {
                 "-o",
                 "json"));
         command.addAll(keytab.map(file -> List.of("--keytab", file.toString())).orElse(List.of("--http", "--basic")));
-        locale.ifPresent(language -> command.addAll(List.of("--locale", language)));
+        wish.roles().ifPresent(roles -> command.addAll(List.of("--windows-cluster", Integer.toString(roles))));
+        wish.locale().ifPresent(language -> command.addAll(List.of("--locale", language)));
         Process process = new ProcessBuilder(command)
                 .redirectOutput(addressFile(directory).toFile())
                 .redirectError(directory.resolve(NAME + ".log").toFile())

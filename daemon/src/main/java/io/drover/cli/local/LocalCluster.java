@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.function.Consumer;
 
 /** Starts a local cluster. If startup fails or is interrupted, stops the processes it has started. */
@@ -39,6 +40,8 @@ public final class LocalCluster {
      * @param basePort as for {@link Ports#choose}
      * @param guests number of guests to create
      * @param guestMemory bytes per guest
+     * @param roles number of roles, if the emulated Hyper-V hosts form a Windows failover cluster
+     * @param updates empty if the hosts take no rolling updates
      * @param settings cluster settings by name, already checked
      * @param timeout the startup timeout for the cluster, and again for its guests
      */
@@ -52,6 +55,8 @@ public final class LocalCluster {
             int basePort,
             int guests,
             long guestMemory,
+            OptionalInt roles,
+            Optional<LocalUpdates> updates,
             Map<String, String> settings,
             Duration timeout) {
         /** The port ranges of two services leave one digit for the node number. */
@@ -81,7 +86,15 @@ public final class LocalCluster {
         LocalDirectory directory = LocalDirectory.find(wish.directory, surroundings);
         refuseIfUsed(directory);
         List<LocalNode> nodes = Ports.choose(wish.nodes, wish.witness, wish.basePort);
-        LocalPlan plan = new LocalPlan(directory.path(), nodes, wish.hypervisor, Map.of(), wish.tls, wish.settings);
+        LocalPlan plan = new LocalPlan(
+                directory.path(),
+                nodes,
+                wish.hypervisor,
+                Map.of(),
+                wish.tls,
+                wish.settings,
+                wish.roles.isPresent(),
+                wish.updates);
         Thread cleaner = new Thread(() -> endAll(directory), "local-up-cleaner");
         Runtime.getRuntime().addShutdownHook(cleaner);
         boolean done = false;
@@ -159,8 +172,7 @@ public final class LocalCluster {
             if (stopping) {
                 throw new IOException("interrupted");
             }
-            child = HypervHosts.start(
-                    plan.directory(), wish.nodes, wish.guests, wish.locale, keytab, surroundings.variable("PATH"));
+            child = HypervHosts.start(plan.directory(), wish, keytab, surroundings.variable("PATH"));
             LocalProcess process = LocalProcess.of(HypervHosts.NAME, child.toHandle());
             started.add(process);
             process.write(plan.directory());
@@ -197,6 +209,7 @@ public final class LocalCluster {
             LocalStartup startup = new LocalStartup(
                     client, surroundings.account(), wish.settings, wish.timeout, () -> failIfDead(plan), notes);
             startup.awaitNodes(plan.nodes().size());
+            wish.roles.ifPresent(roles -> startup.awaitWindowsCluster(wish.nodes, roles));
             if (wish.guests > 0) {
                 startup.runGuests(
                         new LocalGuests(plan).prepare(wish.guests, wish.guestMemory, images),

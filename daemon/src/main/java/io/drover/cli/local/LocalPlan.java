@@ -17,6 +17,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Collectors;
 
 /**
@@ -26,6 +27,8 @@ import java.util.stream.Collectors;
  * @param hosts the emulated Hyper-V hosts by name, one per node; empty for other hypervisors
  * @param tls whether the cluster requires mutual TLS
  * @param settings the cluster settings that it starts with, by name
+ * @param isWindowsCluster whether the emulated hosts form a Windows failover cluster
+ * @param updates empty if the hosts take no rolling updates
  */
 record LocalPlan(
         Path directory,
@@ -33,7 +36,9 @@ record LocalPlan(
         LocalHypervisor hypervisor,
         Map<String, HypervHosts.Host> hosts,
         boolean tls,
-        Map<String, String> settings) {
+        Map<String, String> settings,
+        boolean isWindowsCluster,
+        Optional<LocalUpdates> updates) {
     private static final String CLUSTER = "local";
     private static final String MEMORY_OF_NODE = "2GiB";
     private static final String MEMORY_RESERVE = "64MiB";
@@ -47,7 +52,7 @@ record LocalPlan(
 
     /** Returns a copy with the emulated hosts' addresses. */
     LocalPlan with(Map<String, HypervHosts.Host> addresses) {
-        return new LocalPlan(directory, nodes, hypervisor, addresses, tls, settings);
+        return new LocalPlan(directory, nodes, hypervisor, addresses, tls, settings, isWindowsCluster, updates);
     }
 
     boolean simulated() {
@@ -124,13 +129,29 @@ record LocalPlan(
         zookeeper(config.putObject("zookeeper"), node);
         if (!node.witness()) {
             host(config, data, node);
+            updates.ifPresent(commands -> maintenance(config.putObject("maintenance"), commands, node));
         }
         ArrayNode probes = config.putArray("probes");
         if (hyperv() && !node.witness()) {
             // A user trying Drover out expects to see a host change right away.
             probes.addObject().put("name", "settings").put("type", "settings").put("interval", "5s");
+            if (isWindowsCluster) {
+                probes.addObject()
+                        .put("name", "hardware")
+                        .put("type", "hardware")
+                        .put("interval", "5s");
+            }
         }
         return config;
+    }
+
+    private static void maintenance(ObjectNode section, LocalUpdates commands, LocalNode node) {
+        shell(section.putArray("update"), commands.update(), node);
+        shell(section.putArray("reboot"), commands.reboot(), node);
+    }
+
+    private static void shell(ArrayNode arguments, String command, LocalNode node) {
+        List.of("env", "DROVER_NODE=" + node.name(), "sh", "-c", command).forEach(arguments::add);
     }
 
     private void host(ObjectNode config, Path data, LocalNode node) {

@@ -65,6 +65,15 @@ final class LocalStartup {
         notes.accept("the cluster has quorum");
     }
 
+    /** Waits until the status shows the Windows cluster of so many hosts, with all its roles. */
+    void awaitWindowsCluster(int hosts, int roles) {
+        until(status -> status.getWindowsClustersList().stream()
+                        .anyMatch(cluster -> cluster.getNodesCount() == hosts && cluster.getRolesCount() >= roles)
+                ? Optional.empty()
+                : Optional.of("the status does not show the Windows cluster with its roles yet"));
+        notes.accept("the hosts are nodes of a Windows failover cluster");
+    }
+
     /** Adds guests to these nodes in turn, and waits until they run. */
     void runGuests(List<VmSpec> guests, List<String> nodes) {
         for (int i = 0; i < guests.size(); i++) {

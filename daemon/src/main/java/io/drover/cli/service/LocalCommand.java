@@ -13,6 +13,7 @@ import io.drover.cli.command.SettingArguments;
 import io.drover.cli.local.LocalCluster;
 import io.drover.cli.local.LocalHypervisor;
 import io.drover.cli.local.LocalTeardown;
+import io.drover.cli.local.LocalUpdates;
 import io.drover.cli.output.Printer;
 import io.drover.cli.output.StatusView;
 import io.drover.cli.output.Table;
@@ -27,6 +28,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalInt;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -91,6 +93,32 @@ public final class LocalCommand {
         private Long guestMemory = DEFAULT_GUEST_MEMORY;
 
         @Option(
+                names = "--windows-cluster",
+                description = "The emulated Hyper-V hosts form a Windows failover cluster, which has a witness of its"
+                        + " own. Requires --hypervisor hyperv-emulated.")
+        private boolean windowsCluster;
+
+        @Option(
+                names = "--roles",
+                paramLabel = "K",
+                description = "The number of running VMs that are roles of that Windows cluster. Default: 0.")
+        private int roles;
+
+        @Option(
+                names = "--update-command",
+                paramLabel = "COMMAND",
+                description = "The shell command with which a rolling update updates a host, with the host's name in"
+                        + " DROVER_NODE. Exit code 194 asks for a reboot. Default: no rolling updates.")
+        private @Nullable String updateCommand;
+
+        @Option(
+                names = "--reboot-command",
+                paramLabel = "COMMAND",
+                description = "The shell command that then reboots the host. It runs on this machine, so it must only"
+                        + " imitate a reboot. Required with --update-command.")
+        private @Nullable String rebootCommand;
+
+        @Option(
                 names = "--set",
                 paramLabel = "NAME=VALUE",
                 description = "A cluster setting, as for 'drover config set'. It is applied before any VM is added."
@@ -131,6 +159,8 @@ public final class LocalCommand {
                     basePort,
                     guests,
                     guestMemory,
+                    windowsCluster ? OptionalInt.of(roles) : OptionalInt.empty(),
+                    updates(),
                     settings(),
                     startTimeout);
             LocalCluster.Up up = new LocalCluster(program().surroundings(), program()::note)
@@ -151,10 +181,26 @@ public final class LocalCommand {
                     hypervisor,
                     "qemu, sim or hyperv-emulated");
             require(
+                    !windowsCluster || LocalHypervisor.of(hypervisor).equals(Optional.of(LocalHypervisor.HYPERV)),
+                    "--hypervisor",
+                    hypervisor + " with --windows-cluster",
+                    "hyperv-emulated");
+            require(roles >= 0 && roles <= GREATEST_GUESTS, "--roles", roles, "0 to " + GREATEST_GUESTS);
+            require(windowsCluster || roles == 0, "--roles", roles, "--windows-cluster too");
+            require(
                     basePort == 0 || (basePort >= LEAST_PORT && basePort <= GREATEST_BASE_PORT),
                     "--base-port",
                     basePort,
                     "0, or " + LEAST_PORT + " to " + GREATEST_BASE_PORT);
+        }
+
+        private Optional<LocalUpdates> updates() {
+            if (updateCommand != null && rebootCommand != null) {
+                return Optional.of(new LocalUpdates(updateCommand, rebootCommand));
+            }
+            require(updateCommand == null, "--reboot-command", "missing", "a command, with --update-command");
+            require(rebootCommand == null, "--update-command", "missing", "a command, with --reboot-command");
+            return Optional.empty();
         }
 
         private Map<String, String> settings() {

@@ -106,7 +106,9 @@ public final class EmulatedCluster {
                 throw new IllegalArgumentException(
                         "role '" + name + "' (expected: a new one, on a node of the cluster)");
             }
-            roles.add(new ClusterRole(name, vm.id(), policy, host));
+            ClusterRole added = new ClusterRole(name, vm.id(), policy, host);
+            added.isOnline = vm.state.isInMemory();
+            roles.add(added);
             vm.isMarkedClustered = true;
             host.save(vm);
         }

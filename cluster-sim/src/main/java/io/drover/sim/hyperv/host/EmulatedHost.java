@@ -53,6 +53,7 @@ public final class EmulatedHost implements Repository, Methods {
 
     private boolean hadService = true;
     private long serviceStarts;
+    private long boots = 1;
     private Effort effort = new Effort(0, Duration.ZERO);
     private Instant bootedAt;
     private long lastProcess = 4000;
@@ -132,6 +133,13 @@ public final class EmulatedHost implements Repository, Methods {
 
     Instant bootedAt() {
         return bootedAt;
+    }
+
+    /** Returns how often the host has booted, counting its first start. */
+    public long boots() {
+        synchronized (site.lock()) {
+            return boots;
+        }
     }
 
     /** Returns whether the host has power. */
@@ -419,6 +427,7 @@ public final class EmulatedHost implements Repository, Methods {
         synchronized (site.lock()) {
             isUp = true;
             bootedAt = now();
+            boots++;
             site.fileServer().welcome(shape.name());
             isServiceStopped = false;
             restartService();
