@@ -26,6 +26,7 @@ import io.drover.hyperv.host.HardwareRecords;
 import io.drover.hyperv.host.HostInspection;
 import io.drover.hyperv.host.RoutineDiskChecks;
 import io.drover.hyperv.host.SwitchHealth;
+import io.drover.hyperv.management.FailoverCluster;
 import io.drover.hyperv.management.FileServers;
 import io.drover.hyperv.management.HypervManagement;
 import io.drover.hyperv.moves.HypervMigration;
@@ -195,7 +196,8 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.capacity = new Capacity(calls);
         this.inspection = new HostInspection(calls, inventory, endings, wanted, InstantSource.system());
         this.routineChecks = new RoutineDiskChecks(parts.files()::size, diskReach::access, System::nanoTime);
-        this.switchHealth = new SwitchHealth(calls, inventory);
+        this.switchHealth = new SwitchHealth(
+                calls, inventory, () -> new FailoverCluster(calls).roles().keySet());
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
         this.execution = new VmExecution(power, new DiskMerges(calls), migration);

@@ -90,6 +90,18 @@ class FailoverClusterTest extends EstateFixture {
     }
 
     @Test
+    void aFailedSwitchIsCriticalForAHostThatHasOnlyRoles() {
+        role(RolePolicy.USUAL);
+
+        site.hosts.misbehave("HV1", Misbehaviour.SWITCHES_FAILED, true);
+
+        assertThat(site.one.inspect(HostAspect.SWITCHES, Set.of())).anySatisfy(finding -> {
+            assertThat(finding.level()).isEqualTo(HealthLevel.CRITICAL);
+            assertThat(finding.text()).endsWith("VMs that use it: web");
+        });
+    }
+
+    @Test
     void theClusterIsReadWithoutTheClassOfSharedVolumes() {
         role(RolePolicy.USUAL);
         hv1.misbehaviours().setMissing(Set.of("MSCluster_ClusterSharedVolume"));

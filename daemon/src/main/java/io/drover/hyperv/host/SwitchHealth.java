@@ -19,6 +19,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
 /**
@@ -42,6 +43,7 @@ public final class SwitchHealth {
 
     private final HostCalls calls;
     private final Inventory inventory;
+    private final Supplier<Set<String>> roles;
 
     /**
      * IDs of switches that failed while clustered VMs used them. They count as in use until they recover; otherwise the
@@ -49,7 +51,9 @@ public final class SwitchHealth {
      */
     private final Set<String> missed = new HashSet<>();
 
-    public SwitchHealth(HostCalls calls, Inventory inventory) {
+    /** Takes what asks for the GUIDs of the VMs that are roles of a Windows cluster. They count as clustered. */
+    public SwitchHealth(HostCalls calls, Inventory inventory, Supplier<Set<String>> roles) {
+        this.roles = roles;
         this.calls = calls;
         this.inventory = inventory;
     }
@@ -67,7 +71,8 @@ public final class SwitchHealth {
         if (unhealthy.isEmpty()) {
             return findings;
         }
-        Map<String, Set<String>> users = users(clustered);
+        Set<String> ofWindows = roles.get();
+        Map<String, Set<String>> users = users(clustered.or(system -> ofWindows.contains(system.guid())));
         for (Switch each : unhealthy) {
             Set<String> vms = users.entrySet().stream()
                     .filter(entry -> entry.getKey().contains(each.id()))
