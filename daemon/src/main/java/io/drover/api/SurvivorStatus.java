@@ -6,6 +6,7 @@ import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
+import io.drover.model.event.Reason;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.Fault;
@@ -26,13 +27,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
  * Tells what a Windows failover cluster knows while Drover has no coordinator, as after the loss of one of two hosts.
  * Windows has a witness of its own, and goes on. The coordinator's code judges this node's own report together with the
- * nodes' last known records; nothing is stored, and nothing is decided. Thread-safe.
+ * nodes' last known records; no record is written, and nothing is decided. Thread-safe.
  */
 public final class SurvivorStatus {
     private static final Set<FaultKind> OF_A_NODE = EnumSet.of(FaultKind.NODE_DOWN, FaultKind.NODE_AWAY);
@@ -40,11 +42,30 @@ public final class SurvivorStatus {
     private static final Set<FaultKind> OF_WINDOWS =
             EnumSet.of(FaultKind.WINDOWS_CLUSTER, FaultKind.WINDOWS_CLUSTER_DEGRADED, FaultKind.FAILOVER);
 
+    private final Consumer<Reason> events;
     private List<NodeRecord> records = List.of();
+
+    /** Takes the receiver of the events that make up an incident. */
+    public SurvivorStatus(Consumer<Reason> events) {
+        this.events = events;
+    }
 
     /** Notes the nodes' records, as read while there was a coordinator. */
     public synchronized void recordsAre(List<NodeRecord> stored) {
         records = List.copyOf(stored);
+    }
+
+    /** Notes which roles have gone down with another node, and which run again. Call it only without a coordinator. */
+    public synchronized void observe(NodeReport own, Instant now) {
+        Round round = new Round(view(own, now));
+        RoleNotes.advance(round);
+        records = records.stream()
+                .map(node -> round.node(node.id()).orElseThrow())
+                .toList();
+        // In a larger cluster, each survivor and the next coordinator would log the same events.
+        if (records.size() == 2) {
+            round.proposals().forEach(proposal -> proposal.reasons().forEach(events));
+        }
     }
 
     /**
@@ -56,12 +77,6 @@ public final class SurvivorStatus {
         if (own.windows().isEmpty()) {
             return;
         }
-        Round round = new Round(view(own, now));
-        RoleNotes.advance(round);
-        records = records.stream()
-                .map(node -> round.node(node.id()).orElseThrow())
-                .toList();
-
         GetStatusResponse.Builder seen = StatusResponses.of(view(own, now), key -> Optional.empty(), Validation.NONE);
         List<NodeId> out = seen.getNodesList().stream()
                 .filter(node -> !node.getName().equals(own.node().value()) && isOut(node))

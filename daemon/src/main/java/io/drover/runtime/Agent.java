@@ -212,6 +212,7 @@ final class Agent implements AutoCloseable {
                 loop,
                 node.node(),
                 new StateWatch(reasons::tell),
+                SurvivorWatch.start(loop, node.node(), coordination.records(), reasons::tell),
                 coordination.records(),
                 channels::to,
                 () -> security.map(AgentTls::expiringCredentials).orElse(List.of()),

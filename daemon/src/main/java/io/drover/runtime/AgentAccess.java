@@ -8,12 +8,9 @@ import io.drover.api.SharedAnswer;
 import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
 import io.drover.api.StoredStatus;
-import io.drover.api.SurvivorStatus;
 import io.drover.api.Turns;
 import io.drover.api.access.TlsProbe;
-import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
-import io.drover.coordination.Versioned;
 import io.drover.coordination.codec.OperationCodec;
 import io.drover.engine.coordinator.requests.Discoveries;
 import io.drover.engine.coordinator.requests.Discovery;
@@ -29,7 +26,6 @@ import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.RequestError;
 import io.drover.model.problem.RequestException;
 import io.drover.model.report.FoundVm;
-import io.drover.model.report.NodeReport;
 import io.drover.node.Neighbours;
 import io.drover.node.Node;
 import io.drover.node.seat.AcceptedRequest;
@@ -76,9 +72,6 @@ final class AgentAccess implements ClusterAccess {
     /** Roughly how long a ZooKeeper leader election takes. No reads are answered during it. */
     private static final Duration ELECTION = Duration.ofSeconds(2);
 
-    /** How often one of two hosts of a Windows cluster reads what it needs to report the loss of the other. */
-    private static final Duration REMEMBER_EVERY = Duration.ofSeconds(5);
-
     private record Published(ClusterView view, Instant at) {}
 
     private final String cluster;
@@ -92,8 +85,7 @@ final class AgentAccess implements ClusterAccess {
     private final Supplier<Optional<Fault>> ensembleOutage;
     private final Supplier<List<Fault>> expiringCredentials;
     private final Supplier<Optional<String>> hypervisorFailure;
-    private final Supplier<Optional<NodeReport>> ownReport;
-    private final SurvivorStatus survivor = new SurvivorStatus();
+    private final SurvivorWatch survivor;
     private final Validations validations = new Validations();
     private final SharedAnswer<GetStatusResponse> statuses = new SharedAnswer<>(this::buildStatus);
     private final Turns staleStatuses = new Turns();
@@ -107,6 +99,7 @@ final class AgentAccess implements ClusterAccess {
             EventLoop loop,
             Node node,
             StateWatch states,
+            SurvivorWatch survivor,
             RecordStore store,
             Function<String, Channel> channels,
             Supplier<List<Fault>> expiringCredentials,
@@ -122,27 +115,10 @@ final class AgentAccess implements ClusterAccess {
         this.ensembleOutage = ensembleOutage;
         this.expiringCredentials = expiringCredentials;
         this.hypervisorFailure = node::hypervisorFailure;
-        this.ownReport = node::lastReport;
-        loop.execute(() -> rememberNodes(store));
+        this.survivor = survivor;
         seat.onChange(() -> {
             coordinates = seat.isSeated();
             publishView().ifPresentOrElse(states::poll, states::clear);
-        });
-    }
-
-    /** The more nodes there are, the more each read costs, and the less likely the coordinator is lost for good. */
-    private void rememberNodes(RecordStore store) {
-        Duration pause = REMEMBER_EVERY.multipliedBy(Math.max(1, peerNames().size()));
-        if (ownReport.get().flatMap(NodeReport::windows).isEmpty()
-                || neighbours.coordinator().isEmpty()) {
-            loop.after(REMEMBER_EVERY, () -> rememberNodes(store));
-            return;
-        }
-        loop.when(store.list(RecordKind.NODES), (nodes, failure) -> {
-            if (failure == null) {
-                survivor.recordsAre(nodes.stream().map(Versioned::value).toList());
-            }
-            loop.after(pause, () -> rememberNodes(store));
         });
     }
 
@@ -275,7 +251,7 @@ final class AgentAccess implements ClusterAccess {
     GetStatusResponse withoutCoordinator(GetStatusResponse.Builder status, Fault why) {
         FaultMessages.setProblems(status, List.of(why));
         FaultMessages.setNews(status, List.of());
-        ownReport.get().ifPresent(own -> survivor.addTo(status, own, loop.instant()));
+        survivor.addTo(status);
         // Without a coordinator there are no reports, so advice could be wrong.
         return status.clearAdvice()
                 .setCluster(cluster)

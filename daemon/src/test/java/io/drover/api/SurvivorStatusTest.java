@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.NodeId;
+import io.drover.model.event.EventKind;
+import io.drover.model.event.Reason;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
@@ -14,6 +16,7 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
 import io.drover.proto.v1.NodeStatus;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -21,7 +24,8 @@ import org.junit.jupiter.api.Test;
 /** What hv1 says by itself after it has lost hv2, and with it the coordinator. */
 class SurvivorStatusTest {
     private final WindowsModel windows = new WindowsModel(2);
-    private final SurvivorStatus survivor = new SurvivorStatus();
+    private final List<Reason> events = new ArrayList<>();
+    private final SurvivorStatus survivor = new SurvivorStatus(events::add);
 
     @BeforeEach
     void readTheRecords() {
@@ -31,6 +35,7 @@ class SurvivorStatusTest {
     private GetStatusResponse.Builder status() {
         GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
         FaultMessages.setProblems(status, List.of(FaultCatalog.cutOff(new NodeId("hv1"))));
+        survivor.observe(windows.cluster.host("hv1").report(), windows.cluster.now());
         survivor.addTo(status, windows.cluster.host("hv1").report(), windows.cluster.now());
         return status;
     }
@@ -51,6 +56,7 @@ class SurvivorStatusTest {
                 .map(node -> node.getWindows().getStateInCluster())
                 .containsExactly("up", "down");
         assertThat(status.getNodes(0).getWindows().getRolesList()).containsExactly("r1", "r2");
+        assertThat(events).map(Reason::kind).containsExactly(EventKind.VM_LOST_ITS_HOST, EventKind.VM_WORKS_AGAIN);
     }
 
     @Test
