@@ -29,6 +29,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -163,7 +164,8 @@ public final class HostCommand {
                 "Nothing is changed. One VM of each source host is checked against each destination"
                         + " host, which tests delegation, name resolution, ports and storage.",
                 "If you specify neither hosts nor --config, each agent checks its own host under its"
-                        + " service account.",
+                        + " service account. While Drover has no VM of its own, a node of a Windows cluster"
+                        + " needs only that cluster's answer.",
                 "Exit code 3: a problem would block live migration."
             })
     static final class Verify extends OfSettings {
@@ -177,6 +179,12 @@ public final class HostCommand {
                 paramLabel = "NODE",
                 description = "Have the agents check only this node, and migrations to and from it.")
         private String node = "";
+
+        @Option(
+                names = "--own-vms",
+                description = "Check live migration on nodes of a Windows cluster although Drover has no VM of its own"
+                        + " yet.")
+        private boolean isForOwnVms;
 
         @Override
         protected ExitCode run() {
@@ -207,8 +215,17 @@ public final class HostCommand {
         private HostVerification throughAgents() {
             try (ClusterClient client = program().client()) {
                 GetStatusResponse status = client.status();
+                String only = node.isEmpty() ? "" : Lookup.node(status, node).getName();
+                Optional<HostVerification> ofRoles =
+                        isForOwnVms ? Optional.empty() : RolesOnlyVerification.of(status, only);
+                if (ofRoles.isPresent()) {
+                    program()
+                            .note(
+                                    "Drover has no VM of its own, so its live migration was not checked; --own-vms checks it");
+                    return ofRoles.get();
+                }
                 VerifyHostsRequest request = VerifyHostsRequest.newBuilder()
-                        .setNode(node.isEmpty() ? "" : Lookup.node(status, node).getName())
+                        .setNode(only)
                         .addAllVms(status.getVmsList().stream()
                                 .map(VmStatus::getName)
                                 .toList())
