@@ -8,13 +8,17 @@ so you can run it again, for example to add a host. -WhatIf changes nothing. The
 
  1  creates the domain's KDS root key for managed accounts, if there is none
  2  creates a group managed service account, whose password only these hosts may retrieve
- 3  lets each host delegate to the others for live migration, and to them and the file servers for SMB
+ 3  lets each host delegate to the others for live migration, and to them and the file servers for SMB, unless you specify
+    -NoDelegation
 
 .PARAMETER Hosts
 Fully qualified names of all hosts of the cluster.
 
 .PARAMETER FileServer
 Fully qualified names of the SMB servers that hold the VMs.
+
+.PARAMETER NoDelegation
+Creates only the account. That is enough for the nodes of a Windows failover cluster, unless you want VMs of Drover's own.
 
 .PARAMETER Account
 The name of the service account, without the trailing $. If you change the name, pass the account to Install-Drover.ps1
@@ -29,7 +33,8 @@ with -ServiceAccount.
 param(
     [Parameter(Mandatory)] [ValidatePattern('^[\w-]+(\.[\w-]+)+$')] [string[]] $Hosts,
     [ValidatePattern('^[\w-]+(\.[\w-]+)+$')] [string[]] $FileServer = @(),
-    [ValidatePattern('^[\w-]{1,15}$')] [string] $Account = 'drover'
+    [ValidatePattern('^[\w-]{1,15}$')] [string] $Account = 'drover',
+    [switch] $NoDelegation
 )
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
@@ -80,17 +85,22 @@ function Initialize-Account {
     }
 }
 
+if ($NoDelegation -and $FileServer.Count -gt 0) {
+    throw '-FileServer is used only for delegation. Specify it or -NoDelegation, but not both.'
+}
 $computers = foreach ($name in $Hosts) {
     $short, $domain = $name -split '\.', 2
     (Get-ADComputer -Identity $short -Server $domain).DistinguishedName
 }
-$arguments = @('host', 'setup', '--delegation-script') + $Hosts + @($FileServer | ForEach-Object { '--file-server', $_ })
-$delegation = Invoke-Drover -Argument $arguments -Failure 'Nothing was changed'
-
 # Delegation comes first, because the account may have to wait for its key.
-& ([scriptblock]::Create($delegation -join "`n"))
+if (-not $NoDelegation) {
+    $arguments = @('host', 'setup', '--delegation-script') + $Hosts + @($FileServer | ForEach-Object { '--file-server', $_ })
+    $delegation = Invoke-Drover -Argument $arguments -Failure 'Nothing was changed'
+    & ([scriptblock]::Create($delegation -join "`n"))
+}
 Initialize-Account -Computer $computers
 if (-not $WhatIfPreference) {
     $witness = if ($Hosts.Count -eq 2) { " -WitnessHost $(@($FileServer + 'A-THIRD-MACHINE')[0])" }
-    Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')$witness"
+    $others = if (-not $NoDelegation) { " -OtherHosts $($Hosts -ne $Hosts[0] -join ', ')$witness" }
+    Write-Output "The account $Account`$ is ready. On $($Hosts[0]): .\windows\Install-Drover.ps1 -Cluster NAME$others"
 }

@@ -22,6 +22,10 @@ Safe to run again: anything already set up stays that way. In order, the script:
 
 A witness needs no Hyper-V and no domain. Only steps 2 and 7 to 11, and the shutdown script, apply to a witness.
 
+On a node of a Windows failover cluster, Windows migrates the roles. Unless you want VMs of Drover's own (-OwnVms), the
+script skips step 5 and the firewall rule for live migration, and needs no delegation and no witness. Step 12 then only
+verifies that the Windows cluster answers the agent.
+
 Without -Cluster or -Join, the script installs the service for a configuration file that you have written. In that
 case it does not ask for confirmation or disable sleep, stops after step 10, and starts the service only with -Start.
 -WhatIf changes nothing.
@@ -40,8 +44,12 @@ The join token for this host, printed by the installation on the first host or b
 With -Join: installs a witness, which votes and runs no VMs. Its service runs as LocalService.
 
 .PARAMETER WitnessHost
-The fully qualified name of the witness. A two-host cluster needs one. Any third machine is suitable, such as the file
-server.
+The fully qualified name of the witness. Two hosts need one for VMs of Drover's own. Any third machine is suitable, such
+as the file server.
+
+.PARAMETER OwnVms
+On a node of a Windows failover cluster: also prepares the host for VMs that Drover itself migrates and fails over, as on
+a standalone host. -Share, -MigrationNetwork and -AllowClosingHandles imply this switch, and later runs keep the choice.
 
 .PARAMETER MigrationNetwork
 The subnets for incoming live migrations, such as 10.20.0.0/24. Default: the migration networks configured in Hyper-V,
@@ -101,7 +109,7 @@ firewall's profiles. Default: LocalSubnet, and the addresses of -OtherHosts and 
 
 .PARAMETER OtherHosts
 Fully qualified names of the other hosts. The script checks delegation to these hosts. With -Cluster, it also prints a
-join command for each.
+join command for each. Default: the other nodes of this host's Windows failover cluster, if it is in one.
 
 .PARAMETER JavaHome
 Folder of a 64-bit Java 17 or newer. Default: the package's runtime, or else the JAVA_HOME environment variable.
@@ -111,6 +119,11 @@ Starts the service at the end.
 
 .EXAMPLE
 .\Install-Drover.ps1 -Cluster prod -OtherHosts hv2.corp.example, hv3.corp.example -WhatIf
+
+.EXAMPLE
+.\Install-Drover.ps1 -Cluster prod
+
+On a node of a Windows failover cluster, this prints a join command for each of the other nodes.
 #>
 #Requires -Version 5.1
 #Requires -RunAsAdministrator
@@ -137,7 +150,8 @@ param(
     [switch] $IgnoreDomain,
     [ValidatePattern('^[\w.-]+$')] [string] $WitnessHost,
     [ValidatePattern('^[\d.]+/\d+$|^[\da-f:]+/\d+$')] [string[]] $MigrationNetwork = @(),
-    [ValidatePattern('^\\\\[\w.-]+\\[^\\]+$')] [string[]] $Share = @()
+    [ValidatePattern('^\\\\[\w.-]+\\[^\\]+$')] [string[]] $Share = @(),
+    [switch] $OwnVms
 )
 Set-StrictMode -Version 3.0
 $ErrorActionPreference = 'Stop'
@@ -153,11 +167,13 @@ $ErrorActionPreference = 'Stop'
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Service.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.Node.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.ReadBack.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Install.WindowsCluster.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Launcher.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\SearchPaths.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ServiceTasks.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownOrder.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\ShutdownScript.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\WindowsCluster.ps1')
 
 if ($Cluster -and $Join) {
     throw 'Specify -Cluster on the first host and -Join on the other hosts, but not both.'
@@ -168,7 +184,18 @@ $makesNode = $Cluster -or $Join
 Assert-System
 $computer = Get-CimInstance -ClassName 'Win32_ComputerSystem'
 $isInDomain = $computer.PartOfDomain -and -not $IgnoreDomain
-$fullName = Get-FullName
+$fullName = Get-FullName -Name $computer.DNSHostName
+$windowsCluster = if (-not $Witness) { Get-WindowsCluster }
+$isForRolesOnly = $null -ne $windowsCluster -and -not (Test-OwnVmsWanted)
+$setsUpMigration = $isInDomain -and -not $Witness -and -not $isForRolesOnly
+# In a workgroup, VMs of Drover's own need a Windows cluster too, so being its node says nothing about them.
+$opensMigrationPort = -not $Witness -and ($setsUpMigration -or -not $isInDomain)
+if ($windowsCluster -and $OtherHosts.Count -eq 0) {
+    $OtherHosts = @(Get-OtherWindowsNode)
+}
+if ($windowsCluster -and $windowsCluster.Trouble) {
+    Write-Warning "$($windowsCluster.Trouble) Drover cannot drain this host until it does. Only the hosts in -OtherHosts are known."
+}
 if (-not $ServiceAccount) {
     $ServiceAccount = Get-DefaultAccount
 }
@@ -185,7 +212,7 @@ if (-not $Witness) {
     if ($thumbprint) {
         Assert-Certificate -Thumbprint $thumbprint -FullName $fullName
     }
-    if ($isInDomain) {
+    if ($setsUpMigration) {
         $subnets = @(Get-WantedNetwork)
         $shares = @(if ($Share.Count -gt 0) { $Share } elseif ($makesNode) { Get-UsedShare })
     }
@@ -199,7 +226,7 @@ if ($JavaHome) {
 }
 if ($makesNode) {
     Assert-Node
-    if ($isInDomain -and -not $Witness -and $shares.Count -eq 0) {
+    if ($setsUpMigration -and $shares.Count -eq 0) {
         $shares = @(Request-Share)
     }
     if (-not (Confirm-Plan -HasCertificate ([bool] $thumbprint))) {
@@ -220,11 +247,11 @@ try {
         Set-Listener -Thumbprint $thumbprint -FullName $fullName
         Grant-ServiceLogon -Sid $accountSid
         Add-ToGroup -Sid $accountSid
-        if ($isInDomain) {
+        if ($setsUpMigration) {
             Set-Migration
             Add-MigrationNetwork
             Grant-Share
-        } else {
+        } elseif (-not $isInDomain) {
             Set-CertificateLogin
         }
     }
@@ -233,12 +260,14 @@ try {
         Register-HypervLog
         # The other nodes, including the witness, probe this port to learn whether a silent host is running.
         Set-FirewallRule -Name $firewallRules.WinRm -DisplayName 'Drover: WinRM by HTTPS' -LocalPort 5986
+    }
+    if ($opensMigrationPort) {
         Set-FirewallRule -Name $firewallRules.Migration -DisplayName 'Drover: live migrations' -LocalPort 6600
     }
     Set-FirewallRule -Name $firewallRules.Agent -DisplayName 'Drover' -LocalPort $Ports
     # The keys inherit this, so it comes first.
     Protect-DataFolder -Sid $accountSid
-    if (($makesNode -or $AllowClosingHandles) -and $isInDomain -and -not $Witness) {
+    if (($makesNode -or $AllowClosingHandles) -and $setsUpMigration) {
         $paths = @(if ($shares.Count -gt 0) { $shares } else { Get-UsedShare })
         if ($AllowClosingHandles -and $paths.Count -eq 0) {
             Write-Warning '-AllowClosingHandles granted nothing, because no VM of this host is on a share. Specify a share with -Share.'
@@ -265,7 +294,7 @@ try {
     if (-not $WhatIfPreference) {
         Assert-Installed
     }
-    if ($OtherHosts.Count -gt 0 -and $isInDomain -and -not $Witness) {
+    if ($OtherHosts.Count -gt 0 -and $setsUpMigration) {
         Test-Delegation -FullName $fullName
     }
     if ($makesNode) {

@@ -109,6 +109,7 @@ $deadline = [timespan]::FromMinutes(5)
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Host.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Lifecycle.ps1')
 . (Join-Path -Path $PSScriptRoot -ChildPath 'lib\Test.Migration.ps1')
+. (Join-Path -Path $PSScriptRoot -ChildPath 'lib\WindowsCluster.ps1')
 
 $runs = [ordered] @{
     A = { Test-Environment }

@@ -33,7 +33,8 @@ function Sync-Emulator {
             host          = $name
             listener      = $null -ne $listener -and $own.Certificates.ContainsKey("Cert:\LocalMachine\Root\$($listener.CertificateThumbprint)")
             administrator = [bool] ($own.Members -match '^S-1-5-32-544 S-1-5-21-(1-2-3-4|7-8-9-2)$')
-            share         = (Test-ShareAccess 'CORP\drover$') -and (Test-ShareAccess "CORP\$name`$")
+            # This also opens the Cluster Shared Volumes, for which nobody has to grant rights.
+            share         = $own.WindowsNodes.Count -gt 0 -or ((Test-ShareAccess 'CORP\drover$') -and (Test-ShareAccess "CORP\$name`$"))
             delegation    = $delegation.TrustedToAuthForDelegation -and [bool] ($delegation['msDS-AllowedToDelegateTo'] -like '*Migration Service/*')
             # No domain controller answered when its adapters came up.
             firewall      = $null -ne $rule -and $rule.Profile -in 'Any', 'Public'

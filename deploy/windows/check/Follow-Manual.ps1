@@ -1,5 +1,6 @@
 # Runs the commands of docs/start-windows.md as they stand there: with StandIn.ps1 for Windows, real agents, and fresh
 # emulated Hyper-V hosts. deploy/check-powershell starts this, with an empty folder in $env:STAND_IN.
+# Follow-WindowsCluster.ps1 has the section on a Windows cluster.
 param([ValidateSet(2, 3)] [int] $HostCount)
 $ErrorActionPreference = 'Stop'
 . "$PSScriptRoot/Manual.ps1"
@@ -7,7 +8,7 @@ $hosts = 1..$HostCount | ForEach-Object { "hv$_" }
 $nodes = $HostCount -eq 2 ? $hosts + 'fs' : $hosts
 $vmCount = 2 * $HostCount
 $testFailoverHost = 'hv3'
-$skipped = $HostCount -eq 2 ? '^## [1-4]\.' : '^## Only two hosts'
+$skipped = $HostCount -eq 2 ? '^## ([1-4]\.|On the nodes)' : '^## (Only two hosts|On the nodes)'
 
 # Takes one thing away from hv2 at a time, which the agents must then name.
 function Test-Verification {

@@ -97,8 +97,16 @@ function Reset-Machine([string] $Name = 'hv1') {
         Registry     = @{ PreshutdownOrder = 'DeviceInstall', 'vmms', 'UsoSvc', 'gpsvc', 'trustedinstaller' }
         Uptime = 0; OnSecond = $null; ControllerAt = 0; HasCachedLogon = $false; HasWrongPassword = $false
         Updates = @(); BlocksUpdates = $false; IsRemote = $false; IsUnattended = $false; ShareAnswers = @()
-        Answer = 'y'; Rehearses = 'n'; IsDownloaded = $true; Networks = @(); Vms = @()
+        Answer = 'y'; Rehearses = 'n'; IsDownloaded = $true; Networks = @(); Vms = @(); WindowsNodes = @()
         Rules = @{}; Acls = @{}; EventSources = @{}; Tasks = @{}; Members = @()
         Logon = $null; ChangeResult = 0; IsBusy = $false; IsPlanned = $false
     }
+}
+
+# Makes the machine a node of the Windows cluster WINCLUSTER, which has enabled live migration and left it at CredSSP.
+function Join-WindowsCluster([string[]] $Nodes) {
+    $machine.Services.ClusSvc = @{ Status = 'Running'; StartType = 'Automatic' }
+    $machine.Registry.ClusterName = 'WINCLUSTER'
+    $machine.WindowsNodes = $Nodes.ToUpper()
+    $machine.VMHost.VirtualMachineMigrationEnabled = $true
 }

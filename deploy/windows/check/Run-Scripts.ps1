@@ -221,6 +221,139 @@ Test-Case 'two hosts without a witness are told before anything is changed' {
     Assert-Like (Invoke-Script 'Install-Drover' @{ Cluster = 'prod'; OtherHosts = 'hv2.corp.example' }) '*without a witness cannot distinguish*-WitnessHost*This will:*'
 }
 
+function Get-MigrationSetting { ($machine.VMHost.GetEnumerator() | Sort-Object Key | ForEach-Object { "$($_.Key)=$($_.Value)" }) + $machine.Networks -join '; ' }
+
+# Returns what the installer says about a new cluster, which is then declined.
+function Get-Plan([hashtable] $Options = @{}) {
+    if (Test-Path "$data/agent.yaml") { Remove-Item -LiteralPath "$data/agent.yaml" }
+    $machine.Answer = 'n'
+    Invoke-Script 'Install-Drover' ($Options + @{ Cluster = 'prod' })
+}
+
+function Assert-ForRolesOnly {
+    Assert-Equal ($machine.VMHost.VirtualMachineMigrationAuthenticationType, $machine.Networks.Count, $directory.ShareAccess.Count) 'CredSSP; 0; 0'
+    Assert-Equal ($machine.Rules.Keys | Sort-Object) 'Drover-Agent; Drover-WinRM-HTTPS'
+}
+
+function Assert-ForOwnVms {
+    Assert-Equal ($machine.VMHost.VirtualMachineMigrationAuthenticationType, "$($machine.Networks)") 'Kerberos; 192.0.2.0/24'
+    Assert-Equal $machine.Rules.ContainsKey('Drover-Migration') 'True'
+}
+
+Test-Case 'on a Windows node it asks for no share and no witness, and finds the other hosts' {
+    Join-WindowsCluster hv2, hv1
+    $machine.ShareAnswers = @('\\fs\asked')
+    $said = Get-Plan
+    Assert-Like $said '*Windows cluster WINCLUSTER. The other hosts are hv2.corp.example.*-OwnVms*, 5986 to LocalSubnet, 192.0.2.12*'
+    Assert-Equal ("$said" -match 'witness|share|Kerberos|full control|6600|client certificate') 'False'
+    Assert-Equal $machine.ShareAnswers '\\fs\asked'
+}
+
+Test-Case 'on a Windows node, two installations and the removal leave live migration and the share of the roles alone' {
+    Join-WindowsCluster hv1, hv2, hv3
+    $machine.Vms = @(@{ Id = 'a'; Name = 'role'; State = 'Running'; Notes = '' })
+    # A standalone host would have to choose a network, and to ask the domain.
+    $machine.Addresses[1].HasGateway = $false
+    $machine.Directory = $null
+    $before = Get-MigrationSetting
+    Assert-Equal (Install @{ Start = $true }) ''
+    Assert-ForRolesOnly
+    Assert-Like (Get-Rule)[0] '* LocalSubnet 192.0.2.12 192.0.2.13 Any'
+    Assert-Like (Get-Content "$env:SystemRoot/System32/GroupPolicy/Machine/Scripts/scripts.ini") '*0CmdLine=*drover-shutdown.cmd*'
+    Read-Change
+    Assert-Equal (Install @{ Start = $true }) ''
+    Assert-Equal (Read-Change) 'set rule Drover-WinRM-HTTPS; set rule Drover-Agent; set access; install service; set logon'
+    Uninstall @{ RevokeFileServerRights = $true }
+    Assert-Equal (Read-Change) 'stop drover-agent; delete service; remove rule Drover-Agent; remove rule Drover-WinRM-HTTPS; update policy; set PreshutdownOrder'
+    Assert-Equal (Get-MigrationSetting) $before
+}
+
+foreach ($option in @{ OwnVms = $true }, @{ Share = '\\fs\vms' }, @{ MigrationNetwork = '192.0.2.0/24' }, @{ AllowClosingHandles = $true }) {
+    Test-Case "on a Windows node, -$($option.Keys) makes the same changes as on a standalone host" {
+        $said = Install ($option + @{ OtherHosts = 'hv2.corp.example' })
+        $changes, $rules, $access = (Read-Change), (Get-Rule), $directory.ShareAccess.Count
+        Reset-Machine
+        Reset-Directory
+        Join-WindowsCluster hv1, hv2
+        $machine.VMHost.VirtualMachineMigrationEnabled = $false
+        Assert-Equal (Install $option) ($said -join '; ')
+        Assert-Equal ((Read-Change) + (Get-Rule) + $directory.ShareAccess.Count) ($changes + $rules + $access -join '; ')
+        Assert-ForOwnVms
+    }
+}
+
+Test-Case 'on a Windows node, -OwnVms asks for a share and a witness' {
+    Join-WindowsCluster hv1, hv2
+    $machine.ShareAnswers = @('\\fs\asked')
+    Assert-Like (Get-Plan @{ OwnVms = $true }) '*without a witness*enable live migration with Kerberos*full control of \\fs\asked*5986, 6600*'
+}
+
+Test-Case 'on a Windows node, -OwnVms can be added later, and an upgrade keeps it' {
+    Join-WindowsCluster hv1, hv2
+    Install
+    Install @{ OwnVms = $true }
+    Assert-ForOwnVms
+    Join-WindowsCluster hv1, hv2, hv3
+    Assert-Like (Install) '*Missing: *Service/hv3*'
+    Assert-Like (Get-Rule)[1] 'Drover-Migration *192.0.2.13 Any'
+}
+
+Test-Case 'on a Windows node, -OtherHosts replaces the nodes, and a witness is none of them' {
+    Join-WindowsCluster hv1, hv2, hv3
+    Install @{ OtherHosts = 'hv3.corp.example' }
+    Assert-Like (Get-Rule)[0] '* LocalSubnet 192.0.2.13 Any'
+    Assert-ForRolesOnly
+    Assert-Like (Get-Plan @{ WitnessHost = 'hv3.corp.example' }) "*The other hosts are hv2.corp.example.`n*"
+}
+
+$silences = [ordered] @{
+    'is stopped'     = { $machine.Services.ClusSvc.Status = 'Stopped' }
+    'is disabled'    = { $machine.Services.ClusSvc = @{ Status = 'Stopped'; StartType = 'Disabled' } }
+    'lists no nodes' = { $machine.WindowsNodes = @() }
+}
+foreach ($silence in $silences.Keys) {
+    Test-Case "a Windows node whose cluster service $silence is no standalone host" {
+        Join-WindowsCluster hv1, hv2
+        & $silences[$silence]
+        Assert-Failure { Install } '*does not answer: ?*Start-Service ClusSvc*-OtherHosts*'
+        Assert-Equal (Read-Change) ''
+        Assert-Like (Install @{ OtherHosts = 'hv2.corp.example' }) '*does not answer*'
+        Assert-ForRolesOnly
+        Assert-Like (Install @{ Share = '\\fs\vms' }) '*does not answer*'
+        Assert-ForOwnVms
+    }
+}
+
+Test-Case 'the clustering feature alone makes no Windows node' {
+    $machine.Services.ClusSvc = @{ Status = 'Stopped'; StartType = 'Disabled' }
+    Assert-Equal (Install) ''
+    Assert-ForOwnVms
+}
+
+Test-Case 'a witness ignores the Windows cluster that it is in' {
+    Join-WindowsCluster hv1, hv2
+    $machine.Services.ClusSvc.Status = 'Stopped'
+    Invoke-Script 'Install-Drover' @{ Witness = $true; ConfigPath = "$data/agent.yaml" }
+    Assert-Equal (Get-Rule) 'Drover-Agent True Inbound Allow TCP 7443 7480 2181 2888 3888 LocalSubnet Any'
+}
+
+Test-Case 'a Windows node in a workgroup keeps the port for live migration' {
+    Join-WindowsCluster hv1, hv2
+    $machine.Computer.PartOfDomain = $false
+    $directory.Addresses.hv2 = '192.0.2.12'
+    Install $workgroup
+    Assert-Like (Get-Rule)[1] 'Drover-Migration *6600 LocalSubnet 192.0.2.12 Any'
+}
+
+Test-Case 'for Windows nodes, the domain gets only the account' {
+    Join-WindowsCluster hv1, hv2
+    Assert-Failure { Install @{ ServiceAccount = 'CORP\nobody' } } '*Initialize-DroverDomain.ps1 with -NoDelegation*'
+    $options = @{ Hosts = 'hv1.corp.example', 'hv2.corp.example'; NoDelegation = $true }
+    Assert-Failure { Invoke-Script 'Initialize-DroverDomain' ($options + @{ FileServer = 'fs.corp.example' }) } '*not both*'
+    Assert-Like (Invoke-Script 'Initialize-DroverDomain' $options) '*Install-Drover.ps1 -Cluster NAME'
+    Assert-Equal (Read-Change) 'root key; new account drover'
+}
+
 function Get-Definition([string] $Folder) { "$env:STAND_IN/vms/$Folder/Virtual Machines/A.vmcx" }
 
 # Creates a folder of the VM with the ID "a", and returns it.

@@ -463,13 +463,20 @@ function New-Instance([string] $Class, [hashtable] $Values) {
         Add-Member -PassThru -NotePropertyMembers $Values
 }
 
+# The provider comes with the feature, and needs the service. There is no FailoverClusters module.
+function Get-ClusterInstance([string] $Namespace, [string] $Class) {
+    if ($Namespace -ne 'root\MSCluster' -or -not $machine.Services['ClusSvc']) { throw 'Invalid namespace' }
+    if ($machine.Services.ClusSvc['Status'] -ne 'Running') { throw 'There are no more endpoints available from the endpoint mapper. ' }
+    @{ MSCluster_Cluster = $machine.Registry.ClusterName; MSCluster_Node = $machine.WindowsNodes }[$Class] | ForEach-Object { @{ Name = $_ } }
+}
+
 function Get-CimInstance {
     param([Parameter(Mandatory, ParameterSetName = 'Class')] [string] $ClassName,
         [Parameter(ParameterSetName = 'Class')] [string] $Filter,
         [Parameter(Mandatory, ParameterSetName = 'Query')] [string] $Query,
         [Parameter(Mandatory, ParameterSetName = 'Instance')] [CimInstanceStandIn] $InputObject,
         [Parameter(ParameterSetName = 'Class')] [Parameter(ParameterSetName = 'Query')] [string] $Namespace,
-        [string] $ComputerName, $CimSession)
+        [string] $ComputerName, $CimSession, [uint32] $OperationTimeoutSec)
     $class = $InputObject ? $InputObject.CimSystemProperties.ClassName : $Query -match 'FROM (\w+)' ? $Matches[1] : $ClassName
     $instances = switch ($class) {
         'Win32_OperatingSystem' { @{ Version = $machine.Version } }
@@ -481,6 +488,7 @@ function Get-CimInstance {
         "Msvm_$($machine.IsPlanned ? 'Planned' : '')ComputerSystem" { @{ Name = $machine.VmId; EnabledState = 2; Owner = 'CORP\bob'; Notes = @('marker'); Novel = 'marker' } }
         'Msvm_MigrationJob' { 'another VM', $machine.VmId | ForEach-Object { @{ VirtualSystemName = $_; PercentComplete = 50 } } }
         'Msvm_ConcreteJob' { $machine.IsBusy = $false; @{ JobState = 7; PercentComplete = 100 } }
+        { $_ -like 'MSCluster_*' } { Get-ClusterInstance $Namespace $_ }
         'Msvm_NoSuchClass' { throw 'The class is not valid.' }
         { $_ -like 'Msvm_*Service' } { @{ MigrationServiceListenerIPAddressList = @('10.20.0.2') } }
     }

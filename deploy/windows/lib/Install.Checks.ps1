@@ -3,11 +3,12 @@
 $localService = 'NT AUTHORITY\LocalService'
 
 function Get-FullName {
-    $name = $computer.DNSHostName
+    param([string] $Name)
+
     if ($isInDomain) {
-        $name = "$name.$($computer.Domain)"
+        $Name = "$Name.$($computer.Domain)"
     }
-    $name.ToLowerInvariant()
+    $Name.ToLowerInvariant()
 }
 
 # Workgroups have no managed accounts, so their hosts identify the agent by certificate.
@@ -67,7 +68,8 @@ function Get-AccountSid {
         $account = [System.Security.Principal.NTAccount]::new($ServiceAccount)
         $account.Translate([System.Security.Principal.SecurityIdentifier]).Value
     } catch {
-        throw "The account $ServiceAccount was not found. Have a domain administrator run Initialize-DroverDomain.ps1, or check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
+        $option = if ($isForRolesOnly) { ' with -NoDelegation' }
+        throw "The account $ServiceAccount was not found. Have a domain administrator run Initialize-DroverDomain.ps1$option, or check the name (DOMAIN\name; a group managed service account ends in `$), and that a domain controller can be reached. $_"
     }
 }
 

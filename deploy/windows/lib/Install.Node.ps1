@@ -11,6 +11,10 @@ function Invoke-Setup {
     Invoke-Drover -Argument ($command + $common + '--yes' + $Option) -JavaHome $JavaHome -Failure $Failure
 }
 
+function Get-ClusterStatus {
+    ConvertFrom-Json -InputObject (-join (Invoke-Setup -Option '-o', 'json' -Failure "The node is not up; see $dataFolder\logs"))
+}
+
 function Assert-Node {
     if (-not $isInDomain -and -not $Witness -and -not (Test-Path -LiteralPath $ConfigPath)) {
         throw 'In a workgroup you must write the configuration file first, because it specifies the client certificate. See "Without a domain" in manual\docs\install.md.'
@@ -35,13 +39,14 @@ function Confirm-Plan {
 
     $role = if ($Cluster) { "become the first node of $Cluster" } elseif ($Witness) { 'join the cluster as its witness' } else { 'join the cluster' }
     $plan = @(
+        if ($windowsCluster) { Get-WindowsClusterPlan }
         "$fullName can $role. This will:"
         if (-not $Witness) {
             "  - let WinRM listen for HTTPS, with $(if ($HasCertificate) { "the host's certificate" } else { 'a new self-signed certificate' })"
             "  - add $ServiceAccount to the local group $Group, and let it log on as a service"
-            if ($isInDomain) {
+            if ($setsUpMigration) {
                 "  - enable live migration with Kerberos, in $(if ($subnets.Count -gt 0) { $subnets -join ', ' } else { "the host's migration networks" })"
-            } else {
+            } elseif (-not $isInDomain) {
                 "  - let WinRM accept the client certificate of $ClientCertificateSubject as $ServiceAccount"
             }
             $shares | ForEach-Object { "  - give $ServiceAccount and the hosts full control of $_ and of its folder" }
@@ -51,13 +56,13 @@ function Confirm-Plan {
         } else {
             '  - hand over its vote before each shutdown'
         }
-        "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986, 6600 })) -join ', ') to $($allowed -join ', ')"
+        "  - open the TCP ports $(($Ports + @(if (-not $Witness) { 5986 }) + @(if ($opensMigrationPort) { 6600 })) -join ', ') to $($allowed -join ', ')"
         "  - keep the configuration, keys and logs in $dataFolder"
         "  - install and start the service $serviceName, put drover on the PATH, and turn sleep off"
         '  - add scheduled tasks that start the service if Windows fails to'
         '  - leave every VM as it is'
     )
-    if ($OtherHosts.Count -eq 1 -and -not $WitnessHost -and -not $Witness) {
+    if ($OtherHosts.Count -eq 1 -and -not $WitnessHost -and -not $Witness -and -not $isForRolesOnly) {
         Write-Warning 'A two-host cluster without a witness cannot distinguish a host failure from a network failure. If one host fails, the other may pause its own highly available VMs, and no VM fails over. Specify any third machine, such as the file server, with -WitnessHost.'
     }
     Write-Information -MessageData ($plan -join "`n") -InformationAction 'Continue'
@@ -134,16 +139,18 @@ function Start-Node {
     if (-not $Witness) {
         Invoke-SmokeTest
     }
-    $status = ConvertFrom-Json -InputObject (-join (Invoke-Setup -Option '-o', 'json' -Failure "The node is not up; see $dataFolder\logs"))
+    $status = Get-ClusterStatus
     Write-Output "$fullName is up. The cluster $($status.cluster) has $($status.nodes.name -join ', ')."
     if ($Cluster) {
         @($OtherHosts + $WitnessHost | Where-Object { $_ -and $_.Split('.')[0] -notin $status.nodes.name }) | ForEach-Object { Write-JoinCommand -Name $_ }
     }
-    if (-not $Witness) {
+    if ($isForRolesOnly) {
+        Assert-WindowsNode
+    } elseif (-not $Witness) {
         $hosts = @($status.nodes | Where-Object { -not $_.witness } | ForEach-Object { $_.name })
         $own = @($hosts | Where-Object { $_ -eq $fullName.Split('.')[0] })
         $only = @($own | ForEach-Object { '--node', $_ })
-        Invoke-Drover -Argument (@('host', 'verify') + $only) -JavaHome $JavaHome -Failure 'The node is up, but the live migration check failed'
+        Invoke-Drover -Argument (@('host', 'verify', '--own-vms') + $only) -JavaHome $JavaHome -Failure 'The node is up, but the live migration check failed'
         Write-Output "The agents have verified $fullName."
         if ($own.Count -eq 1 -and $hosts.Count -gt 1 -and $shares.Count -gt 0) {
             Request-Rehearsal -Node @($hosts -ne $own[0])[0], $own[0]
@@ -171,6 +178,8 @@ function Write-JoinCommand {
             if ($WindowsUpdate) { '-WindowsUpdate' }
             if ($MigrationNetwork.Count -gt 0) { "-MigrationNetwork $($MigrationNetwork -join ', ')" }
             if ($shares.Count -gt 0) { "-Share '$($shares -join "', '")'" }
+            # That host may be a node of a Windows cluster, and a share or a network would tell it the same.
+            if (-not $isForRolesOnly -and $shares.Count + $MigrationNetwork.Count -eq 0) { '-OwnVms' }
         }
     )
     Write-Output "On $short, within an hour: .\windows\Install-Drover.ps1 $($options -join ' ')"

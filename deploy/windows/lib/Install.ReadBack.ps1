@@ -33,13 +33,13 @@ function Get-HostChange {
         'WinRM listens for HTTPS'                           = $runs -and [bool] (Get-Listener | Where-Object { $_.Thumbprint -eq $thumbprint })
         "$ServiceAccount may log on as a service"           = Test-ServiceLogon -Sid $accountSid
         "$ServiceAccount is in the group $Group"            = Test-GroupMember
-        'live migration is enabled, with Kerberos'          = -not $isInDomain -or ($vmHost.VirtualMachineMigrationEnabled -and
+        'live migration is enabled, with Kerberos'          = -not $setsUpMigration -or ($vmHost.VirtualMachineMigrationEnabled -and
             $vmHost.VirtualMachineMigrationAuthenticationType.ToString() -eq 'Kerberos')
         "$($subnets -join ', ') is a migration network"     = -not ($subnets | Where-Object { $_ -notin @(Get-PresentNetwork) })
         'gpsvc precedes vmms in PreshutdownOrder'           = Test-ShutdownOrder
         "WMI shows Hyper-V's event log"                     = Test-Path -LiteralPath $hypervLogKey
         "the firewall has the rule $($firewallRules.WinRm)" = Test-FirewallRule -Name $firewallRules.WinRm
-        "the firewall has the rule $($firewallRules.Migration)" = Test-FirewallRule -Name $firewallRules.Migration
+        "the firewall has the rule $($firewallRules.Migration)" = -not $opensMigrationPort -or (Test-FirewallRule -Name $firewallRules.Migration)
     }
 }
 

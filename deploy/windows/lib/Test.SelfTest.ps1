@@ -70,10 +70,10 @@ function Get-TestRefusal {
     $isOwn = (Test-Path -LiteralPath $journalFile) -and (Test-Path -LiteralPath $testConfig) -and
         [System.IO.File]::ReadAllText($testConfig) -match "(?m)^cluster: '$testName'"
     if ($isInstalled -and -not $isOwn) {
-        'Drover is installed on this host. On a cluster node, use: drover host rehearse'
+        'Drover is installed on this host. To test the failover of Drover''s own VMs, use: drover host rehearse'
     }
-    if (Get-Service -Name 'ClusSvc' -ErrorAction SilentlyContinue | Where-Object { "$($_.StartType)" -ne 'Disabled' }) {
-        'This host is a node of a Windows failover cluster.'
+    if (Test-WindowsClusterNode) {
+        'This host is a node of a Windows failover cluster. Run this script without -SelfTest, which changes nothing.'
     }
     if (Test-Path -LiteralPath 'Variable:PSSenderInfo') {
         'The test stops WinRM, which would end this remote session. Use the console or Remote Desktop.'
