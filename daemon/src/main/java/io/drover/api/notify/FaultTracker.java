@@ -99,8 +99,8 @@ final class FaultTracker {
                 } else {
                     enqueue(untold, told);
                 }
-            } else if (group.isFailedUpdate()) {
-                // A failed update has several effects within seconds, which go into one message.
+            } else if (group.isFailedUpdate() || group.lead().cause() == Cause.VOLUME_WITHOUT_ACCESS) {
+                // A failed update or a lost volume has several effects within seconds, which go into one message.
                 enqueue(lasting(untold, Duration.ZERO, time).isEmpty() ? List.of() : untold, told);
             } else {
                 enqueue(lasting(untold, kind == FaultKind.NO_COORDINATOR ? ELECTION_WAIT : Duration.ZERO, time), told);

@@ -146,7 +146,10 @@ public final class StatusView {
 
     private static String message(VmStatus vm) {
         String protection = switch (vm.getCare()) {
-            case CARE_WATCHED -> vm.getWindowsRole() ? "monitor only, Windows fails it over" : "monitor only";
+            case CARE_WATCHED ->
+                vm.getWindowsRole() && vm.getMessage().isEmpty()
+                        ? "monitor only, Windows fails it over"
+                        : "monitor only";
             case CARE_MOVED -> "migration only";
             default -> "";
         };

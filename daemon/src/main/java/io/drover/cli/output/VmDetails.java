@@ -60,7 +60,8 @@ public final class VmDetails {
         details.line("processors", Integer.toUnsignedString(vm.getCpus()));
         details.line("priority", StateLabels.of(vm.getPriority()));
         spec(details, vm.getSpec());
-        details.line("restarts", Integer.toUnsignedString(vm.getRestarts()));
+        // The record does not count the failovers of a role.
+        details.line("restarts", vm.getWindowsRole() ? "" : Integer.toUnsignedString(vm.getRestarts()));
         if (vm.hasMove()) {
             details.line("moving", move(vm.getMove()));
         }

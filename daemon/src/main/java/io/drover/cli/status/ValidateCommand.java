@@ -230,8 +230,11 @@ public final class ValidateCommand extends BaseCommand.Client {
         lines.addAll(ReplicationView.findings(vms));
         lines.addAll(
                 new RecoveryView(now, program().surroundings().zone(), program().colours()).hosts(vms));
+        // A test failover says nothing about roles.
         lines.addAll(RehearsalView.results(
-                rehearsals, program().surroundings().zone(), program().printer().colours()));
+                status.getQuorum().getUnneeded() ? List.of() : rehearsals,
+                program().surroundings().zone(),
+                program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
         problems.forEach(problem -> lines.addAll(List.of("", problem)));
         return lines;

@@ -446,7 +446,7 @@ public final class FaultCatalog {
             case CHECK_NETWORK -> "check the cables, the switch and the firewalls between them";
             case CHECK_DEVICE -> "check the device's address and password in the agents' configuration";
             case CHECK_WINDOWS_NODE ->
-                "check that the host is on, and see in its System event log why its cluster service is not running; then, on that host: Start-ClusterNode";
+                "start the host if it is off; otherwise see in its System event log why its cluster service has stopped, and run there: Start-ClusterNode";
             case START_ROLE ->
                 "see the role's critical events in Failover Cluster Manager, fix the cause, and start the role there";
             case CHECK_VOLUME ->

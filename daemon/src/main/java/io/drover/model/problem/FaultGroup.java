@@ -51,7 +51,9 @@ public record FaultGroup(Fault lead, List<Fault> others) {
             if (OF_A_HOST.contains(problem.kind()) || isFailedUpdate(problem)) {
                 ofHosts.putIfAbsent(problem.subject(), problem);
             }
-            if (problem.kind() == FaultKind.NODE_DOWN || problem.kind() == FaultKind.STORAGE_LOST) {
+            if (problem.kind() == FaultKind.NODE_DOWN
+                    || problem.kind() == FaultKind.STORAGE_LOST
+                    || problem.cause() == Cause.VOLUME_WITHOUT_ACCESS) {
                 Fault root = ofHosts.getOrDefault(problem.subject(), problem);
                 problem.vms().forEach(vm -> ofVms.putIfAbsent(vm.value(), root));
             }

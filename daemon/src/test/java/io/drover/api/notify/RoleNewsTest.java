@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.coordinator.WindowsModel;
 import io.drover.model.NodeId;
 import io.drover.model.problem.Fault;
+import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
+import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsNodeState;
 import io.drover.platform.messages.FaultMessages;
 import java.time.Duration;
@@ -70,6 +72,21 @@ class RoleNewsTest {
                 .singleElement()
                 .asString()
                 .startsWith("CRITICAL: hv2 is down: 1 role still down\n  still down: r2\n");
+    }
+
+    @Test
+    void aLostVolumeIsToldWithTheRolesThatNoticedItFirst() {
+        windows.monitorAll();
+        windows.cluster.host("hv1").vitals("r1", Vitals.STALLED);
+        pass(4);
+        windows.volume(VolumeState.NO_ACCESS);
+        pass(30);
+
+        assertThat(messages)
+                .singleElement()
+                .asString()
+                .startsWith("CRITICAL: The volume csv1 of WIN")
+                .contains("VM r1 is stalled");
     }
 
     @Test

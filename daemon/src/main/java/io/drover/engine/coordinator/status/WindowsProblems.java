@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.WindowsClusters;
+import io.drover.model.VmId;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeState;
 import io.drover.model.problem.Cause;
@@ -11,6 +12,7 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
+import io.drover.model.vm.Vitals;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsMembership;
 import io.drover.model.windows.WindowsNodeState;
@@ -29,7 +31,11 @@ final class WindowsProblems {
                     .filter(node -> node.state().isOut())
                     .forEach(node ->
                             ofNodeThatIsOut(cluster, node, view, windows).ifPresent(problems::add));
-            problems.addAll(WindowsFaults.ofVolumesAndRoles(cluster));
+            WindowsFaults.ofVolumesAndRoles(cluster).stream()
+                    .map(fault -> fault.cause() == Cause.VOLUME_WITHOUT_ACCESS
+                            ? fault.affecting(List.of(), stalled(cluster, windows))
+                            : fault)
+                    .forEach(problems::add);
         }
         for (NodeView host : view.nodes().values()) {
             host.report()
@@ -42,6 +48,17 @@ final class WindowsProblems {
                     .ifPresent(problems::add);
         }
         return problems;
+    }
+
+    /** Windows does not say which roles use a volume, but their guests are Paused-Critical when it is gone. */
+    private static List<VmId> stalled(WindowsCluster cluster, WindowsClusters windows) {
+        return cluster.roles().stream()
+                .filter(role -> windows.host(role.owner())
+                        .flatMap(host -> host.guest(role.vm()))
+                        .filter(guest -> guest.vitals() == Vitals.STALLED)
+                        .isPresent())
+                .map(WindowsCluster.Role::vm)
+                .toList();
     }
 
     private static Optional<Fault> ofNodeThatIsOut(

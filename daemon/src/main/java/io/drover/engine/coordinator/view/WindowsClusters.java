@@ -120,7 +120,7 @@ public final class WindowsClusters {
                 .or(() -> role(noted.vm()));
     }
 
-    /** Returns whether the node that has a role is out, so that the role's state means nothing. */
+    /** Returns whether the node that has a role is out. */
     public boolean isStranded(Role role) {
         return clusters.stream()
                 .allMatch(cluster -> cluster.stateOf(role.owner()).isOut());
@@ -128,7 +128,7 @@ public final class WindowsClusters {
 
     /** Returns the host on which a role is online. */
     public Optional<NodeView> runsOn(Role role) {
-        return host(role.owner()).filter(unused -> role.state() == RoleState.ONLINE && !isStranded(role));
+        return host(role.owner()).filter(unused -> role.state() == RoleState.ONLINE);
     }
 
     /** Returns whether a node other than this host takes roles. */
@@ -220,6 +220,11 @@ public final class WindowsClusters {
                 && host(seen.self())
                         .filter(host -> Reports.isRunningOn(view, role.vm(), host.id()))
                         .isPresent();
-        return new Claim(role, !cluster.stateOf(role.owner()).isOut(), isRunningThere, isOwn);
+        boolean isOwnerIn = !cluster.stateOf(role.owner()).isOut();
+        // Windows keeps a role online while it waits for a silent node.
+        Role judged = isOwnerIn || role.state() != RoleState.ONLINE
+                ? role
+                : new Role(role.name(), role.group(), role.owner(), RoleState.UNKNOWN);
+        return new Claim(judged, isOwnerIn, isRunningThere, isOwn);
     }
 }

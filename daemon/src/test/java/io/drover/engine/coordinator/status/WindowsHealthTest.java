@@ -17,9 +17,12 @@ import io.drover.model.maintenance.MaintenanceLead;
 import io.drover.model.problem.Cause;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
+import io.drover.model.problem.FaultTitles;
 import io.drover.model.problem.WindowsFaults;
+import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
 import io.drover.model.windows.WindowsCluster;
@@ -88,6 +91,19 @@ class WindowsHealthTest {
     }
 
     @Test
+    void theRolesThatStandStillFollowFromTheirVolume() {
+        windows.monitorAll();
+        windows.volume(VolumeState.NO_ACCESS);
+        cluster.host("hv1").vitals("r1", Vitals.STALLED);
+        cluster.ticks(2);
+
+        assertThat(FaultGroup.of(problems())).singleElement().satisfies(group -> {
+            assertThat(FaultTitles.of(group)).isEqualTo("The volume csv1 of WIN is inaccessible");
+            assertThat(FaultTitles.effects(group)).containsExactly("r1 is Paused-Critical");
+        });
+    }
+
+    @Test
     void aStoppedClusterServiceIsOneProblem() {
         windows.node("HV2", WindowsNodeState.DOWN);
         cluster.ticks(2);
@@ -138,6 +154,9 @@ class WindowsHealthTest {
         windows.node("HV2", WindowsNodeState.DOWN);
         cluster.newCoordinator().ticks(60);
         assertThat(news()).containsExactly("hv2 is down: 2 roles not started yet; not started yet: r2, r4");
+        assertThat(roles())
+                .extracting(WindowsClusterPart::getState)
+                .containsExactly("online", "unknown", "online", "unknown");
 
         windows.role("r2", "HV3", RoleState.ONLINE);
         windows.role("r4", "HV1", RoleState.FAILED);

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
+import io.drover.cli.output.Quantities;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.RestartSteps;
 import io.drover.engine.coordinator.scheduling.operations.StorageSteps;
@@ -114,7 +115,7 @@ public final class MovePreview {
                 .flatMap(NodeView::report)
                 .flatMap(NodeReport::windows)
                 .ifPresent(windows -> notes.add("its Windows cluster pauses the host and moves its "
-                        + windows.cluster().roles().size() + " roles"));
+                        + Quantities.count(windows.cluster().roles().size(), "role")));
         return new Plan(plan.moves(), all, notes);
     }
 
