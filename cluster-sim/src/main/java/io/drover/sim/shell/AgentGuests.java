@@ -52,7 +52,11 @@ final class AgentGuests implements Guests, GuestMoves {
     private static final long DISPATCH = 30_000L;
     private static final long EARLY_LOOK = 20_000_000L;
     private static final long LISTING_OF_HANDLES = 20_000_000L;
-    private static final double CPU_LOAD = 0.1;
+    
+/** So long that a new agent reports before it knows its Windows cluster. */
+private static final long CLUSTER_QUERIES = 700_000_000L;
+
+private static final double CPU_LOAD = 0.1;
 
     private final SimCluster cluster;
     private final Machine machine;
@@ -327,8 +331,10 @@ final class AgentGuests implements Guests, GuestMoves {
         @Override
         public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
             SimWindowsCluster windows = cluster.world().windows();
-            return CompletableFuture.completedStage(
-                    Optional.of(machine.id()).filter(windows::contains).map(windows::seenBy));
+            if (!windows.contains(machine.id())) { return CompletableFuture.completedStage(Optional.empty()); }
+CompletableFuture<Optional<WindowsCluster>> found = new CompletableFuture<>();
+program.softly(CLUSTER_QUERIES, () -> found.complete(Optional.of(windows.seenBy(machine.id()))));
+return found;
         }
 
         @Override

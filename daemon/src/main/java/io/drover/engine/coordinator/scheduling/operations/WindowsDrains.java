@@ -156,7 +156,9 @@ public final class WindowsDrains {
         Optional<WindowsMembership> known = membership(node, view);
         boolean isPaused = node.record().windowsPause().isPresent();
         if (known.isEmpty()) {
-            boolean isAwaited = isPaused && !NodeStates.isHeard(node, view.now());
+            // A new agent reports before it has read its Windows cluster.
+            boolean isAwaited = node.record().windowsPause().equals(Optional.of(operation.id()))
+                    || (isPaused && !NodeStates.isHeard(node, view.now()));
             return isAwaited ? silent(view, operation, "its node does not report") : new Progress.Done();
         }
         WindowsMembership windows = known.get();
@@ -213,9 +215,12 @@ public final class WindowsDrains {
         if (view.now().isBefore(since.plus(PATIENCE))) {
             return new Progress.Pending();
         }
-        return operation.policy().leavesOthers()
-                ? new Progress.Done()
-                : new Progress.Failed("the Windows cluster does not answer (" + why + "); see: Get-ClusterNode");
+        String text = "the Windows cluster does not answer (" + why + "); see: Get-ClusterNode";
+        if (operation.purpose() == Purpose.ROLLING_UPDATE && operation.emptiesNode()) {
+            // Such a drain may have waited for long when an agent restarts, and its deadline ends it.
+            return new Progress.Pending(text);
+        }
+        return operation.policy().leavesOthers() ? new Progress.Done() : new Progress.Failed(text);
     }
 
     /** Windows drains a node by itself when its host shuts down. */
