@@ -62,7 +62,7 @@ public final class FuzzCommand implements Callable<Integer> {
                     "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes, zookeeper, hosts,"
                             + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
                             + " minority, versions, replacements, storage, harm, outsider, identities, memory, plans,"
-                            + " witness, shares, files, updates, power, silence, health, replicas; all: each in turn, by seed; default swarm, with --defect"
+                            + " witness, shares, files, updates, power, silence, health, replicas, windows; all: each in turn, by seed; default swarm, with --defect"
                             + " the one that meets it soonest."
                             + " Each seed enables a random subset.")
     private @Nullable String profile;

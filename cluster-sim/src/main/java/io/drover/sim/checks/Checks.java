@@ -5,7 +5,9 @@ import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Maintenance;
 import io.drover.model.problem.Fault;
+import io.drover.model.settings.ClusterSettings;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.FileRule;
@@ -77,6 +79,15 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new QuorumIsSpared(cluster, judgements));
         invariants.add(new UpdatesAreSafe(cluster, executions, judgements));
         invariants.add(new SkipsAreIdle(cluster, judgements));
+        invariants.add(new BadPatchIsContained(cluster, judgements));
+        invariants.add(new UpdatedHostWorks(cluster, judgements));
+        if (cluster.plan().windows().isPresent()) {
+            WindowsIsLeftAlone leftAlone = new WindowsIsLeftAlone(cluster, judgements);
+            invariants.add(leftAlone);
+            invariants.add(new UpdatesAwaitWindows(cluster, leftAlone, judgements));
+            invariants.add(new RefusalsAreOutlasted(cluster, judgements));
+            invariants.add(new RolesAreEvacuated(cluster, judgements));
+        }
         if (cluster.world().replication().isUsed()) {
             invariants.add(new ReplicaNeedsPowerOff(cluster, judgements));
             invariants.add(new OneCopyIsStarted(cluster, judgements));
@@ -105,6 +116,9 @@ public final class Checks implements Truth, Ensemble.Observer {
     /** Also checks that the status is true. */
     public void watch(Status status) {
         invariants.add(new HealthyIsTrue(cluster, status, judgements));
+        if (cluster.plan().windows().isPresent()) {
+            invariants.add(new WindowsFaultsAreShown(cluster, status, judgements));
+        }
     }
 
     /** What {@code drover availability} says. All times are virtual, in nanoseconds. */
@@ -119,12 +133,16 @@ public final class Checks implements Truth, Ensemble.Observer {
         interface Report {
             /** Returns how much of a period is reported as uptime. */
             Duration uptime(VmId vm, long from, long to);
+
+            /** Returns how much of a period is reported as unplanned downtime. */
+            Duration unplanned(VmId vm, long from, long to);
         }
     }
 
     /** Also checks the availability report, in {@link #conclude}. */
     public void compare(Availability availability) {
         invariants.add(new UptimeIsTrue(cluster, availability, judgements));
+        invariants.add(new GoodUpdateIsPlanned(cluster, availability, judgements));
     }
 
     /** Runs the checks that need the whole history so far, and returns all violations. */
@@ -236,6 +254,29 @@ public final class Checks implements Truth, Ensemble.Observer {
     @Override
     public void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         invariants.forEach(each -> each.committed(writer, epoch, changed));
+        for (Ensemble.Changed change : changed) {
+            if (change.before() instanceof ClusterSettings before && change.after() instanceof ClusterSettings after) {
+                progressed(
+                        before.maintenanceRun().orElse(Maintenance.NONE),
+                        after.maintenanceRun().orElse(Maintenance.NONE));
+            }
+        }
+    }
+
+    private void progressed(Maintenance before, Maintenance after) {
+        if (before.pending().isEmpty()) {
+            if (!after.pending().isEmpty()) {
+                invariants.forEach(Invariant::updateBegins);
+            }
+            return;
+        }
+        NodeId host = before.current();
+        if (after.done().contains(host) || after.failed().containsKey(host)) {
+            invariants.forEach(each ->
+                    each.turnEnds(host, Optional.ofNullable(after.failed().get(host))));
+        } else if (before.stage() == Maintenance.Stage.WAITING && after.stage() == Maintenance.Stage.DRAINING) {
+            invariants.forEach(each -> each.turnBegins(host));
+        }
     }
 
     public RivalCopies rivals() {

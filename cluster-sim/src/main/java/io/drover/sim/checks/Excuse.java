@@ -29,6 +29,11 @@ public enum Excuse {
     ONLY_VOTER("a person boots the only voter, because no fencing device reports it off"),
     STRICT_FENCING("with strict fencing, a VM waits for the handles of a dead host that has no fencing device"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),
+    PATCH_NOT_EXERCISED(
+            "an update goes on after a host whose turn had no start or migration that its bad patch breaks"),
+    PAUSED_BY_BOTH("a person pauses a node in Windows while Drover is about to, so that the pause passes for Drover's"),
+    DRAINED_BY_A_PERSON(
+            "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),
     PROBLEM_OF_THE_SETUP("a problem lasts that the cluster's size, rules or feature level cause");
 
     private final String meaning;

@@ -2,6 +2,7 @@ package io.drover.sim.checks;
 
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
+import io.drover.model.maintenance.Maintenance;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
@@ -70,6 +71,19 @@ abstract class Invariant {
 
     /** Called when a transaction is stored. */
     void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {}
+
+    /** Called when a new rolling update is stored. */
+    void updateBegins() {}
+
+    /** Called when a rolling update stores that it will drain a host. It may begin the same turn again. */
+    void turnBegins(NodeId host) {}
+
+    /**
+     * Called when a rolling update stores the result of a host.
+     *
+     * @param setback empty if the host counts as updated
+     */
+    void turnEnds(NodeId host, Optional<Maintenance.Setback> setback) {}
 
     /** Called periodically while the simulation is active. */
     void poll(long now) {}

@@ -16,6 +16,7 @@ import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Expectations;
 import io.drover.sim.scenario.Scenario;
 import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.BadPatches;
 import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestFaults;
 import java.time.Duration;
@@ -27,6 +28,8 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 
 /** Generates histories from seeds. */
 final class HistoryGenerator {
@@ -65,6 +68,11 @@ final class HistoryGenerator {
      */
     static Scenario of(long seed, OptionalInt count, Profile profile, double newClusters) {
         HistoryGenerator generator = new HistoryGenerator(seed, profile);
+        if (profile == Profile.WINDOWS
+                || (profile == Profile.UPDATES
+                        && generator.dice.of("whole update").chance(0.4))) {
+            return generator.withWholeUpdate(count, newClusters);
+        }
         return profile == Profile.REPLICAS
                 ? generator.withReplicas(count, newClusters)
                 : generator.history(count, newClusters);
@@ -201,6 +209,47 @@ final class HistoryGenerator {
                     new Acts(chance).of(momentary.get(dice.below(momentary.size())), dice.between(5 * SECOND, end)));
         }
         return history(plan, faultRates(on), moments, end);
+    }
+
+    /** Many of these histories have no other trouble, because some checks judge only an undisturbed update. */
+    private Scenario withWholeUpdate(OptionalInt count, double newClusters) {
+        ClusterPlan varied = profile == Profile.WINDOWS ? windowsPlan(count) : plan(count.orElse(FEWEST_NODES));
+        Chance chance = new Chance(dice.of("acts"), nodes, vms);
+        UpdateTroubles update = new UpdateTroubles(chance);
+        ClusterPlan plan = update.withStationaryVms(
+                dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied);
+        Optional<WindowsTroubles> windows = plan.windows().map(found -> new WindowsTroubles(dice.of("Windows"), found));
+        List<BadPatches.Effect> effects = Stream.of(BadPatches.Effect.values())
+                .filter(effect -> windows.isPresent() || effect != BadPatches.Effect.NO_CLUSTER_SERVICE)
+                .toList();
+        boolean hasUpdate = windows.isEmpty() || dice.chance(0.8);
+        List<Scenario.Moment> moments = new ArrayList<>(
+                hasUpdate ? update.throughAllHosts(windows.isPresent() ? 0.4 : 0.6, effects) : List.of());
+        long end = dice.between(400, 700) * SECOND;
+        List<Trouble> troubles = List.copyOf(switchedOn());
+        for (long left = hasUpdate && dice.chance(0.4) ? 0 : dice.between(1, 3); left > 0; left--) {
+            LongFunction<List<Scenario.Moment>> trouble;
+            if (windows.isPresent() && dice.chance(0.6)) {
+                trouble = windows.get()::one;
+            } else if (dice.chance(0.5)) {
+                trouble = update::trouble;
+            } else {
+                trouble = at -> new Acts(chance).of(troubles.get(dice.below(troubles.size())), at);
+            }
+            moments.addAll(
+                    hasUpdate && dice.chance(0.5)
+                            ? List.of(update.ambush(trouble))
+                            : trouble.apply(dice.between(2 * SECOND, end / 2)));
+        }
+        return history(plan, FaultRates.FAIR, moments, end);
+    }
+
+    private ClusterPlan windowsPlan(OptionalInt count) {
+        ClusterPlan plan = WindowsClusters.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
+        plan.nodes().forEach(node -> nodes.add(node.id()));
+        plan.vms().forEach(vm -> vms.add(vm.spec()));
+        plan.windows().orElseThrow().roles().forEach(role -> vms.add(VmSpec.of(role.id(), role.memory())));
+        return plan;
     }
 
     /** Returns the new end. Large migrations are rare, because no time is skipped while they last. */

@@ -390,7 +390,19 @@ public enum Profile {
             Trouble.LISTING,
             Trouble.BAD_NETWORK,
             Trouble.BAD_HYPERVISOR,
-            Trouble.BAD_ZOOKEEPER));
+            Trouble.BAD_ZOOKEEPER)),
+    /** Rolling updates and failing hosts in a Windows cluster. See {@link WindowsClusters} and {@link WindowsTroubles}. */
+    WINDOWS(EnumSet.of(
+            Trouble.POWER,
+            Trouble.NETWORK,
+            Trouble.RESTART,
+            Trouble.STOP,
+            Trouble.REBOOT,
+            Trouble.LEADER_CHANGE,
+            Trouble.GUEST_CRASH,
+            Trouble.ILLNESS,
+            Trouble.DRAIN,
+            Trouble.DISARM));
 
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;

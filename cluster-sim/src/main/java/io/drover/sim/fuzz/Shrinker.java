@@ -91,7 +91,8 @@ final class Shrinker {
             ClusterPlan plan = best.plan();
             List<ClusterPlan.Vm> fewer = new ArrayList<>(plan.vms());
             ClusterPlan.Vm gone = fewer.remove(i);
-            if (!isNamed(gone.spec().id()) && !fewer.isEmpty()) {
+            if (!isNamed(gone.spec().id())
+                    && (!fewer.isEmpty() || plan.windows().isPresent())) {
                 isSmaller |= take(best.withPlan(plan.withVms(fewer)));
             }
         }

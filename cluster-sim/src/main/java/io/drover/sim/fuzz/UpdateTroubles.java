@@ -6,18 +6,24 @@ import static io.drover.sim.fuzz.Chance.at;
 import io.drover.engine.maintenance.MaintenanceTerms.Reboots;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Immovable;
+import io.drover.model.vm.VmSpec;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.scenario.Act;
 import io.drover.sim.scenario.Scenario;
+import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.BadPatches;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
 /** Generates a rolling update that takes minutes for each host, and troubles aimed at its drains, updates and reboots. */
 final class UpdateTroubles {
     private static final long START = 10 * SECOND;
     private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration SHORT_LIMIT = Duration.ofMinutes(4);
+    private static final long GIB = 1L << 30;
     private static final List<Act.Point> POINTS =
             List.of(Act.Point.MIGRATING, Act.Point.UPDATING, Act.Point.UPDATING, Act.Point.REBOOTING);
 
@@ -50,6 +56,64 @@ final class UpdateTroubles {
         return moments;
     }
 
+    /**
+     * Returns a short update, so that it gets through all hosts and its waits reach their limit. Its patch may be bad.
+     *
+     * @param effects what a bad patch may break
+     */
+    List<Scenario.Moment> throughAllHosts(double badPatches, List<BadPatches.Effect> effects) {
+        List<Scenario.Moment> moments = new ArrayList<>();
+        moments.add(at(
+                SECOND,
+                new Act.UpdateTimes(Duration.ofSeconds(dice.between(3, 30)), Duration.ofSeconds(dice.between(5, 30)))));
+        if (dice.chance(badPatches)) {
+            moments.add(at(SECOND, new Act.BadPatch(effects.get(dice.below(effects.size())))));
+        }
+        Immovable immovable = dice.chance(0.3) ? Immovable.SAVE : Immovable.SHUT_DOWN;
+        int maxFailures = dice.chance(0.7) ? 0 : 1;
+        Reboots reboots = dice.chance(0.5) ? Reboots.ON_REQUEST : dice.chance(0.7) ? Reboots.ALWAYS : Reboots.NEVER;
+        moments.add(at(
+                START,
+                dice.chance(0.6)
+                        ? new Act.StartMaintenance(immovable, SHORT_LIMIT, maxFailures, List.of())
+                        : new Act.Maintenance(
+                                immovable, reboots, SHORT_LIMIT, maxFailures, List.of(), Optional.empty())));
+        return moments;
+    }
+
+    /** Returns a trouble that strikes within a minute after an update's command has started. */
+    Scenario.Moment ambush(LongFunction<List<Scenario.Moment>> trouble) {
+        Act.Point point = dice.chance(0.5) ? Act.Point.UPDATING : Act.Point.REBOOTING;
+        return at(
+                dice.chance(0.6) ? START : dice.between(START, 200 * SECOND),
+                new Act.Ambush(point, trouble.apply(dice.between(0, 60 * SECOND))));
+    }
+
+    /** Returns the cluster with some VMs on their hosts' own disks or unable to migrate, and some that are slow to get ready. */
+    ClusterPlan withStationaryVms(ClusterPlan plan) {
+        double local = dice.chance(0.5) ? 0 : dice.chance(0.5) ? 0.5 : 1;
+        long folder = local > 0 ? 200 * GIB : 0;
+        List<ClusterPlan.Vm> vms = new ArrayList<>();
+        for (ClusterPlan.Vm vm : plan.vms()) {
+            VmSpec spec = vm.spec()
+                    .withLiveMigratable(dice.chance(0.7))
+                    .withReadyAfter(Duration.ofSeconds(dice.chance(0.5) ? dice.between(20, 90) : 0));
+            vms.add(new ClusterPlan.Vm(spec, vm.owner(), vm.isRunning())
+                    .withLocalDisk(dice.chance(local) ? 2 * GIB : 0));
+        }
+        return plan.withVms(vms)
+                .withNodes(plan.nodes().stream()
+                        .map(node -> new ClusterPlan.Node(
+                                node.id(),
+                                node.memory(),
+                                node.cpus(),
+                                node.isPowered(),
+                                node.hasFencing(),
+                                node.isWitness(),
+                                node.isWitness() ? 0 : folder))
+                        .toList());
+    }
+
     private Act start() {
         Immovable immovable =
                 dice.chance(0.5) ? Immovable.FAIL : dice.chance(0.5) ? Immovable.SAVE : Immovable.SHUT_DOWN;
@@ -60,7 +124,8 @@ final class UpdateTroubles {
                 : new Act.Maintenance(immovable, Reboots.ON_REQUEST, LIMIT, maxFailures, failsOn, Optional.empty());
     }
 
-    private List<Scenario.Moment> trouble(long at) {
+    /** Returns one trouble that begins at this virtual time in nanoseconds. */
+    List<Scenario.Moment> trouble(long at) {
         NodeId node = chance.node();
         long later = at + dice.between(20 * SECOND, 300 * SECOND);
         return switch (dice.below(9)) {

@@ -1,5 +1,7 @@
 package io.drover.sim.scenario;
 
+import io.drover.model.windows.WindowsNodeState;
+import io.drover.sim.world.SimWindowsCluster;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
@@ -66,7 +68,11 @@ public final class LivenessCheck {
                 .isPresent()) {
             return Optional.of("the rolling update has not ended");
         }
-        List<VmSpec> missing = missing(cluster);
+        SimWindowsCluster windows = cluster.world().windows();
+for (NodeId node : windows.nodes()) {
+ if (windows.state(node) != WindowsNodeState.UP) { return Optional.of(node + " is " + windows.state(node).text() + " in Windows"); }
+}
+List<VmSpec> missing = missing(cluster);
         if (!missing.isEmpty()) {
             return Optional.of(missing.get(0).id() + " cannot be put into the cluster");
         }

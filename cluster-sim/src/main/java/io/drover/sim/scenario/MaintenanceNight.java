@@ -54,6 +54,7 @@ final class MaintenanceNight {
         this.act = act;
         this.terms = new MaintenanceTerms(
                 DrainPolicy.DEFAULT.withImmovable(act.immovable()), act.reboots(), act.maxFailures(), act.limit());
+        cluster.updates().runInTerminal(terms);
         this.name = "runner-" + kernel.now();
         act.killedAfter().ifPresent(life -> after(life.toNanos(), this::kill));
         after(SECOND, this::begin);

@@ -97,6 +97,9 @@ public final class Play {
 
     private List<Violation> playTimeline() {
         cluster.world().faultRates(scenario.faultRates());
+        if (!scenario.faultRates().isFair() || !scenario.faults().isEmpty()) {
+            cluster.updates().noteFault();
+        }
         for (Scenario.GuestFault fault : scenario.faults()) {
             int times = fault.times() >= ALWAYS ? Integer.MAX_VALUE : fault.times();
             cluster.world().faults().fail(fault.vm(), fault.act(), times, fault.onlyOn());
@@ -149,7 +152,8 @@ public final class Play {
             Ledger ledger = cluster.ledger();
             VmId vm = new VmId(change.key().name());
             boolean isWanted = change.after() instanceof VmRecord record && record.desired() == DesiredState.RUNNING;
-            ledger.wanted(vm, isWanted);
+            // A role's record only follows what Windows does.
+ledger.wanted(vm, isWanted || cluster.world().windows().roles().contains(vm));
         }
     }
 

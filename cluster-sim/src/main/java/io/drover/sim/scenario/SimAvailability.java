@@ -7,6 +7,7 @@ import io.drover.api.history.Watcher;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.report.GuestPoll;
 import io.drover.platform.messages.Times;
 import io.drover.proto.v1.GetGuestLogResponse;
@@ -71,8 +72,21 @@ final class SimAvailability implements Checks.Availability {
                 .map(vm -> vm.id().value())
                 .collect(Collectors.toSet());
         Uptimes uptimes = new Uptimes(watches.values(), current, Instant.EPOCH, now, ZoneOffset.UTC);
-        return Optional.of((vm, from, to) -> Times.fromProto(
-                uptimes.between(vm.value(), instant(from), instant(to)).getUp()));
+        return Optional.of(new Sums(uptimes));
+    }
+
+    private record Sums(Uptimes uptimes) implements Report {
+        @Override
+        public Duration uptime(VmId vm, long from, long to) {
+            return Times.fromProto(
+                    uptimes.between(vm.value(), instant(from), instant(to)).getUp());
+        }
+
+        @Override
+        public Duration unplanned(VmId vm, long from, long to) {
+            return Times.fromProto(
+                    uptimes.between(vm.value(), instant(from), instant(to)).getUnplanned());
+        }
     }
 
     private static Instant instant(long nanos) {

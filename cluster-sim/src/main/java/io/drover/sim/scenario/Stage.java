@@ -71,6 +71,9 @@ public final class Stage {
     public void perform(Act act) {
         world.journal().note("* " + act);
         cluster.disturb();
+        if (!isPartOfGoodUpdate(act)) {
+            cluster.updates().noteFault();
+        }
         if (act instanceof Act.Command command) {
             command(command instanceof Act.Add add ? importing(add) : command);
         } else if (act instanceof Act.Maintenance run) {
@@ -115,6 +118,18 @@ public final class Stage {
         } else if (!performOnNetwork(act)) {
             performOnPart(act);
         }
+    }
+
+    /** An ambush counts only once it strikes. */
+    private static boolean isPartOfGoodUpdate(Act act) {
+        return (act instanceof Act.StartMaintenance start && start.failsOn().isEmpty())
+                || (act instanceof Act.Maintenance run
+                        && run.failsOn().isEmpty()
+                        && run.killedAfter().isEmpty())
+                || act instanceof Act.UpdateTimes
+                || act instanceof Act.StorageRepair
+                || act instanceof Act.FileServer
+                || act instanceof Act.Ambush;
     }
 
     /** An operator gives the identifier of a VM that has a namesake, or that no living host has: the API asks for it. */
@@ -414,6 +429,7 @@ public final class Stage {
     /** Ends every fault, and switches every host on but these. What people have done stays. */
     void heal(Set<NodeId> stayOff) {
         cluster.disturb();
+        cluster.updates().noteFault();
         ambushes.end();
         files.heal();
         night.ifPresent(MaintenanceNight::kill);

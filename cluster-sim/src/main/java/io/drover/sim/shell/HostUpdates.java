@@ -1,8 +1,10 @@
 package io.drover.sim.shell;
 
+import io.drover.coordination.RecordKey;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.maintenance.ClusterSnapshot;
 import io.drover.engine.maintenance.MaintenanceTask;
+import io.drover.engine.maintenance.MaintenanceTerms;
 import io.drover.model.NodeId;
 import io.drover.model.maintenance.Immovable;
 import io.drover.node.maintenance.HostTasks;
@@ -31,6 +33,8 @@ public final class HostUpdates {
     private final List<Running> running = new ArrayList<>();
     private final List<BiConsumer<NodeId, MaintenanceTask>> listeners = new ArrayList<>();
     private final Map<Running, Optional<HostTasks.Finished>> results = new HashMap<>();
+    private Optional<MaintenanceTerms> terminalTerms = Optional.empty();
+    private long firstFaultAt = Long.MAX_VALUE;
     private Duration updateTime = DEFAULT_UPDATE;
     private Duration rebootTime = HostShutdown.BEFORE_BOOT;
     private final Set<NodeId> awaitingReboot = new HashSet<>();
@@ -68,6 +72,31 @@ public final class HostUpdates {
 
     public boolean isPermitted(Immovable immovable) {
         return permitted.contains(immovable);
+    }
+
+    /** Notes what a person has asked of a rolling update in a terminal. The cluster does not store that. */
+    public void runInTerminal(MaintenanceTerms terms) {
+        terminalTerms = Optional.of(terms);
+    }
+
+    /** Returns what a person has asked of the latest rolling update; empty if there was none. */
+    public Optional<MaintenanceTerms> terms() {
+        return cluster.world()
+                .ensemble()
+                .truth(RecordKey.CONFIG)
+                .flatMap(settings -> settings.maintenanceLead().order())
+                .map(MaintenanceTerms::of)
+                .or(() -> terminalTerms);
+    }
+
+    /** Notes that something happens which is no part of a good rolling update. */
+    public void noteFault() {
+        firstFaultAt = Math.min(firstFaultAt, cluster.world().kernel().now());
+    }
+
+    /** Returns the virtual time of the first {@link #noteFault}, or {@link Long#MAX_VALUE}. */
+    public long firstFaultAt() {
+        return firstFaultAt;
     }
 
     /** Adds a listener that is called just before each update or reboot command starts. */

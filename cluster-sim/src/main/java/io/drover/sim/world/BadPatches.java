@@ -35,10 +35,6 @@ public final class BadPatches {
         published = Optional.of(effect);
     }
 
-    public boolean isPublished() {
-        return published.isPresent();
-    }
-
     /** Notes that an update has succeeded on a host. The patch takes effect at once, or with the next boot. */
     public void install(NodeId host, boolean needsReboot) {
         published.ifPresent(effect -> {

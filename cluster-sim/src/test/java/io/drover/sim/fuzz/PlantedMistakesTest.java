@@ -22,6 +22,8 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlantedMistakesTest {
     private static final String HOLDER = "engine.lease.LeaseHolder";
     private static final String RULE = "engine.coordinator.failover.FencingRule";
+    private static final String AFTER_UPDATE = "engine.coordinator.status.HostAfterUpdate";
+    private static final String WINDOWS_HOST = "engine.coordinator.view.WindowsHost";
     private static final String COUNT = "ends[known - needed]";
 
     @TempDir
@@ -33,8 +35,69 @@ class PlantedMistakesTest {
                         mistakesInLimits(),
                         mistakesInFiles(),
                         mistakesInOwnership(),
-                        mistakesInGuests())
+                        mistakesInGuests(),
+                        mistakesInUpdates())
                 .flatMap(Function.identity());
+    }
+
+    private static Stream<Arguments> mistakesInUpdates() {
+        return Stream.of(
+                mistake(
+                        "an updated host's VMs need not run",
+                        AFTER_UPDATE,
+                        "if (isLeftToAPerson(vm))",
+                        "if (isLeftToAPerson(vm) || !Reports.isWorking(view, vm))",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "an updated host's VMs need not be ready",
+                        AFTER_UPDATE,
+                        "StartOrder.whyNotReady(view, vm).map(",
+                        "Optional.<String>empty().map(",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "no VM needs to migrate back to an updated host",
+                        AFTER_UPDATE,
+                        "ofFailback(), ",
+                        "",
+                        Profile.UPDATES,
+                        100),
+                mistake(
+                        "no role needs to migrate back to an updated host",
+                        AFTER_UPDATE,
+                        "&& !roles.isEmpty()",
+                        "&& false",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "an updated host need not rejoin its Windows cluster",
+                        AFTER_UPDATE,
+                        "return absence;",
+                        "return Optional.empty();",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "a turn begins while another Windows node is out",
+                        WINDOWS_HOST,
+                        "if (node.state().isOut())",
+                        "if (false)",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "a turn begins while a person has paused another Windows node",
+                        WINDOWS_HOST,
+                        "node.state().isPaused() &&",
+                        "false &&",
+                        Profile.WINDOWS,
+                        100),
+                mistake(
+                        "a refused pause is not repeated",
+                        "node.WindowsNode",
+                        "isRepeatDue = true;",
+                        "",
+                        Profile.WINDOWS,
+                        100));
     }
 
     private static Stream<Arguments> mistakesInLimits() {
@@ -381,6 +444,12 @@ class PlantedMistakesTest {
     @ParameterizedTest(name = "{0}")
     @MethodSource("mistakesInGuests")
     void aMistakeAboutGuestsIsFound(PlantedMistake mistake, String histories) throws Exception {
+        assertFound(mistake, histories);
+    }
+
+    @ParameterizedTest(name = "{0}")
+    @MethodSource("mistakesInUpdates")
+    void aMistakeInRollingUpdatesIsFound(PlantedMistake mistake, String histories) throws Exception {
         assertFound(mistake, histories);
     }
 

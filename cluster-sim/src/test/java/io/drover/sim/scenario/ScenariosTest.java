@@ -22,6 +22,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 @Order(3)
@@ -108,7 +109,22 @@ class ScenariosTest {
                 .satisfies(wrong -> assertThat(wrong.problems().toString()).contains("timelime", ":3:1"));
     }
 
-    @Test
+    @ParameterizedTest
+@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+        windowsCluster: {}, registrations: false                                          | registrations: true
+        timeline: [{at: 1s, storageRepair: {for: 1m}}]                                    | there is no Windows cluster
+        windowsCluster: {nodes: [node1], roles: [{name: sql, owner: node2}]}              | there is no node 'node2'
+        windowsCluster: {roles: [{name: sql, owner: node1, memory: 1TiB}]}                | node1 cannot run the role
+        windowsCluster: {roles: [{name: vm1, owner: node1}]}                              | 'vm1' appears twice
+        windowsCluster: {}, timeline: [{at: 1s, role: {vm: vm1, failed: true}}]           | there is no VM 'vm1'
+        timeline: [{at: 1s, badPatch: {effect: slow}}]                                    | no-migration
+        """)
+void aMistakeAboutAWindowsClusterIsExplained(String keys, String explanation) {
+ String text = "{nodes: {count: 3}, vms: [{name: vm1}], " + keys + "}";
+ Assertions.assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> ScenarioReader.read(text, Path.of("wrong.yaml"))).satisfies(wrong -> assertThat(wrong.problems().toString()).contains(explanation));
+}
+
+@Test
     void namesAndWordsAreReadAsPeopleTypeThem() {
         Scenario scenario = ScenarioReader.read("""
                 nodes: {count: 3, memory: 64 G}

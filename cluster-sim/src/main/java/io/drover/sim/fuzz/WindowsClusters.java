@@ -1,0 +1,68 @@
+package io.drover.sim.fuzz;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FeatureLevel;
+import io.drover.model.vm.VmSpec;
+import io.drover.sim.kernel.Dice;
+import io.drover.sim.shell.ClusterPlan;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalInt;
+
+/** Generates Windows clusters of two to four nodes, with only roles, or with VMs of Drover's own beside them. */
+final class WindowsClusters {
+    private static final long GIB = 1L << 30;
+
+    private WindowsClusters() {}
+
+    /** Plans at least two nodes, whatever the count. Two hosts have a Drover witness only sometimes. */
+    static ClusterPlan plan(Dice dice, OptionalInt wanted, ClusterSettings settings, int driftPpm) {
+        int count = Math.max(2, wanted.orElseGet(() -> dice.chance(0.3) ? 2 : dice.chance(0.85) ? 3 : 4));
+        boolean hasWitness = count == 3 && dice.chance(0.25);
+        List<ClusterPlan.Node> nodes = new ArrayList<>();
+        for (int number = 1; number <= count; number++) {
+            boolean isWitness = hasWitness && number == count;
+            nodes.add(new ClusterPlan.Node(new NodeId("node" + number), 64 * GIB, 16, true, false, isWitness, 0));
+        }
+        List<NodeId> hosts = nodes.stream()
+                .filter(node -> !node.isWitness())
+                .map(ClusterPlan.Node::id)
+                .toList();
+        List<ClusterPlan.Vm> vms = new ArrayList<>();
+        for (long left = dice.chance(0.5) ? 0 : dice.between(1, 4); left > 0; left--) {
+            VmSpec vm = VmSpec.of(new VmId("vm" + (vms.size() + 1)), GIB);
+            vms.add(new ClusterPlan.Vm(vm, Optional.of(hosts.get(dice.below(hosts.size()))), true));
+        }
+        List<NodeId> members = hosts.size() > 2 && dice.chance(0.15) ? hosts.subList(0, hosts.size() - 1) : hosts;
+        return new ClusterPlan(
+                nodes,
+                vms,
+                settings.withFeatureLevel(FeatureLevel.NEWEST),
+                Math.max(2, ClusterPlan.usualServers(count)),
+                driftPpm,
+                true,
+                Optional.empty(),
+                true,
+                false,
+                dice.chance(0.7),
+                Optional.of(windows(dice, members)));
+    }
+
+    private static ClusterPlan.Windows windows(Dice dice, List<NodeId> nodes) {
+        List<ClusterPlan.Role> roles = new ArrayList<>();
+        double monitored = dice.share();
+        for (long left = dice.between(1, 2L * nodes.size()); left > 0; left--) {
+            roles.add(new ClusterPlan.Role(
+                    new VmId("role" + (roles.size() + 1)),
+                    nodes.get(dice.below(nodes.size())),
+                    GIB,
+                    dice.chance(monitored)));
+        }
+        Duration repair = Duration.ofSeconds(dice.chance(0.4) ? dice.between(20, 150) : 0);
+        return new ClusterPlan.Windows(nodes, dice.chance(0.85), repair, roles);
+    }
+}

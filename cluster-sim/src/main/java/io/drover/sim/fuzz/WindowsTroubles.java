@@ -1,0 +1,48 @@
+package io.drover.sim.fuzz;
+
+import static io.drover.sim.fuzz.Chance.SECOND;
+import static io.drover.sim.fuzz.Chance.at;
+
+import io.drover.model.NodeId;
+import io.drover.model.VmId;
+import io.drover.model.node.HealthLevel;
+import io.drover.model.windows.VolumeState;
+import io.drover.sim.kernel.Dice;
+import io.drover.sim.scenario.Act;
+import io.drover.sim.scenario.Scenario;
+import io.drover.sim.shell.ClusterPlan;
+import io.drover.sim.world.Outsider;
+import java.time.Duration;
+import java.util.List;
+
+/** Generates what goes wrong in a Windows cluster, and how it ends. */
+final class WindowsTroubles {
+    private final Dice dice;
+    private final ClusterPlan.Windows windows;
+
+    WindowsTroubles(Dice dice, ClusterPlan.Windows windows) {
+        this.dice = dice;
+        this.windows = windows;
+    }
+
+    /** Returns one trouble that begins at this virtual time in nanoseconds. */
+    List<Scenario.Moment> one(long at) {
+        NodeId node = windows.nodes().get(dice.below(windows.nodes().size()));
+        VmId role = windows.roles().get(dice.below(windows.roles().size())).id();
+        long length = dice.between(10, 400) * SECOND;
+        List<Act> acts = switch (dice.below(11)) {
+            case 0, 1 -> List.of(new Act.ClusterService(node, false), new Act.ClusterService(node, true));
+            case 2, 3 -> List.of(new Act.WindowsPause(node, true), new Act.WindowsPause(node, false));
+            case 4 -> List.of(new Act.RoleFault(role, true), new Act.RoleFault(role, false));
+            case 5 -> List.of(new Act.SharedVolume(VolumeState.NO_ACCESS), new Act.SharedVolume(VolumeState.ONLINE));
+            case 6 -> List.of(new Act.WindowsWitness(false), new Act.WindowsWitness(true));
+            case 7 -> List.of(new Act.StorageRepair(Duration.ofNanos(length)));
+            case 8 ->
+                List.of(new Act.Press(role, Outsider.Button.TURN_OFF), new Act.Press(role, Outsider.Button.START));
+            default -> List.of(new Act.Probe(node, HealthLevel.CRITICAL), new Act.Probe(node, HealthLevel.HEALTHY));
+        };
+        return acts.size() == 1
+                ? List.of(at(at, acts.get(0)))
+                : List.of(at(at, acts.get(0)), at(at + length, acts.get(1)));
+    }
+}

@@ -1,0 +1,17 @@
+name: a bad patch reaches two hosts if one may fail
+nodes: {count: 3, disk: 100GiB}
+registrations: true
+atomicSwitchOver: true
+featureLevel: 8
+vms:
+  - {name: vm1, owner: node1, localDisk: 20GiB, liveMigratable: false}
+  - {name: vm2, owner: node2, localDisk: 20GiB, liveMigratable: false}
+  - {name: vm3, owner: node3, localDisk: 20GiB, liveMigratable: false}
+timeline:
+  - {at: 10s, badPatch: {effect: no-start}}
+  - {at: 20s, startMaintenance: {limit: 3m, immovable: shut-down, maxFailures: 1}}
+until: 12m
+expect:
+  update: {done: [], failed: [node1, node2], patched: [node1, node2]}
+  vms:
+    vm3: {node: node3, state: running, restarts: 0}

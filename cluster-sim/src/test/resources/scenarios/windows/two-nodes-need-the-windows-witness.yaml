@@ -1,0 +1,16 @@
+name: without its witness, a Windows cluster of two ends with the node that has the vote
+nodes: {count: 2}
+registrations: true
+atomicSwitchOver: true
+featureLevel: 8
+windowsCluster:
+  roles:
+    - {name: sql, owner: node1, monitored: true}
+    - {name: web, owner: node2}
+timeline:
+  - {at: 10s, windowsWitness: {up: false}}
+  - {at: 30s, power: {node: node1, on: false}}
+until: 2m
+expect:
+  roles: {sql: offline, web: offline}
+  windowsNodes: {node1: down, node2: down}
