@@ -1,6 +1,8 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
+import io.drover.engine.coordinator.scheduling.targets.Destinations;
 import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
 import io.drover.engine.coordinator.view.ClusterView;
@@ -11,6 +13,7 @@ import io.drover.engine.coordinator.view.Resumes;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.engine.coordinator.view.WindowsHost;
+import io.drover.engine.placement.Choice;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.Shortfall;
@@ -21,6 +24,7 @@ import io.drover.model.operation.StepState;
 import io.drover.model.settings.FailbackMode;
 import io.drover.model.text.Words;
 import io.drover.model.vm.DesiredState;
+import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmFailure;
@@ -142,13 +146,28 @@ public final class HostAfterUpdate {
         } else if (steps.stream().anyMatch(step -> !step.state().isFinal())) {
             return Optional.of(Shortfall.notYet("none of its VMs has migrated back to it"));
         }
-        // A host that has lost its virtual switch is not even tried.
-        boolean isEmpty = view.vms().placedOn(host.id()).isEmpty();
+
         return steps.stream()
-                .filter(step ->
-                        step.state() == StepState.FAILED && (isEmpty || step.attempts() > step.attemptsPutOff()))
+                .filter(step -> step.state() == StepState.FAILED && isFaultOfHost(step))
                 .findFirst()
                 .map(step -> Shortfall.failure("no VM could migrate back to it; " + step.vm() + ": " + step.message()));
+    }
+
+    /**
+     * A failback also fails if the VM's present host goes away, but then before its attempts are used up. A host that has
+     * lost its virtual switch is not even tried, and would still not be chosen.
+     */
+    private boolean isFaultOfHost(OperationStep failed) {
+        int attempts = failed.attempts() - failed.attemptsPutOff();
+        if (attempts >= view.settings().attemptsPerStep()) {
+            return true;
+        }
+        return (attempts > 0 || view.vms().placedOn(host.id()).isEmpty())
+                && view.vm(failed.vm())
+                        .filter(vm -> !vm.phase().nodes().contains(host.id()) && Reports.isWorking(view, vm))
+                        .map(vm -> Destinations.toMove(new Round(view), vm, MoveKind.LIVE, Optional.of(host.id())))
+                        .filter(choice -> !(choice instanceof Choice.Chosen))
+                        .isPresent();
     }
 
     private Optional<Shortfall> ofRoles() {
