@@ -57,8 +57,6 @@ try {
         foreach ($on in @{ 'each machine' = $hosts + 'dc1'; 'each node' = $hosts }[$Matches[2]] ?? $Matches[2]) {
             if ($command -like 'drover node drain*') {
                 Assert-Undisturbed
-                # Windows migrates a role as the cluster, but the emulator checks that migration like any other.
-                $hosts | ForEach-Object { Send-Control 'host/setup' @{ host = $_; kerberos = $true; delegation = $true; firewall = $true } }
             }
             Invoke-Line $command $on | Tee-Object -Variable said
             Assert-NothingDemanded ($said -notlike "$on> *")

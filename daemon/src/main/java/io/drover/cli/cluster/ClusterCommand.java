@@ -168,7 +168,8 @@ public final class ClusterCommand {
 
         @Option(
                 names = "--witness",
-                description = "Join as a witness, which votes and runs no VMs. A two-host cluster needs a witness.")
+                description =
+                        "Join as a witness, which votes and runs no VMs. Two hosts need one for Drover to fail VMs over.")
         private boolean witness;
 
         @Override

@@ -28,11 +28,11 @@ public final class StorageOrders {
 
     /**
      * Returns the shares that VMs use, each with a few of its disks. Those of VMs that run come first, because they are
-     * sure to exist.
+     * sure to exist. The agents need no rights on the share of a Windows cluster's roles.
      */
     public static Map<String, List<String>> samples(VmIndex vms) {
         List<String> disks = vms.values().stream()
-                .filter(StorageOrders::hasBeenDescribed)
+                .filter(vm -> hasBeenDescribed(vm) && !vm.spec().isRole())
                 .sorted(Comparator.comparing(vm -> !(vm.phase() instanceof Phase.Placed)))
                 .flatMap(vm -> Shares.disksOf(vm.spec()).stream())
                 .toList();

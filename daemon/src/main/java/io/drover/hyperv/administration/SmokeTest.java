@@ -35,6 +35,7 @@ import io.drover.hypervisor.Mounts;
 import io.drover.model.report.HostedVm;
 import io.drover.model.report.Survey;
 import io.drover.model.vm.DiskSpec;
+import io.drover.model.vm.MobilityLimit;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.Comparator;
@@ -229,7 +230,8 @@ public final class SmokeTest implements AutoCloseable {
     /** A host may refuse to describe a disk that a running VM has open, which would hide a parent on local storage. */
     private String parents() {
         return surveyed().vms().stream()
-                .filter(vm -> vm.state().isInMemory())
+                .filter(vm ->
+                        vm.state().isInMemory() && !vm.traits().mobilityLimits().contains(MobilityLimit.ROLE))
                 .flatMap(vm -> vm.disks().stream())
                 .map(DiskSpec::path)
                 .min(Comparator.comparing(path -> !path.endsWith(".avhdx")))

@@ -226,6 +226,14 @@ public enum Assumption {
             Coverage.WINDOWS_CLUSTER,
             "Resume with immediate failback brings the drained roles back, also after the node's reboot.",
             "A rolling update fails its first host, because no role returns to it."),
+    WINDOWS_INSTALLER(
+            Coverage.WINDOWS_CLUSTER,
+            "The registry has a node's ClusterName until its eviction, also while its cluster service is stopped. A node's name is its computer name, in the domain of the other nodes.",
+            "The installer takes a node for a standalone host, or names the wrong hosts. Use -OtherHosts."),
+    WINDOWS_NO_DELEGATION(
+            Coverage.WINDOWS_CLUSTER,
+            "Pausing and resuming a node, and the migrations of its roles, need no delegation and no firewall rule of Drover's.",
+            "A drain fails. Install with -OwnVms, and set up delegation."),
     REPLICATION_STATE(
             Coverage.REPLICA,
             "Both copies of a replicated VM report their peer, state and last replication time, and the primary its disks.",

@@ -1,6 +1,5 @@
 package io.drover.model.problem;
 
-import io.drover.cli.output.Quantities;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.Maintenance;
@@ -390,7 +389,7 @@ public final class FaultCatalog {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         String text = "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
-                + " with " + Quantities.count(run.done().size(), "host") + " updated"
+                + " with " + run.done().size() + (run.done().size() == 1 ? " host" : " hosts") + " updated"
                 + (isComplete
                         ? ""
                         : ", " + run.failed().size() + " failed, "

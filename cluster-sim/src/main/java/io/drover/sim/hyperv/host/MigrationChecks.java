@@ -74,6 +74,10 @@ final class MigrationChecks {
                                 + each.hostName() + "'.");
             }
         }
+        if (source.site().cluster().role(source, request.vm()).isPresent()) {
+            // The cluster service migrates a role as the cluster, over the cluster's networks.
+            return;
+        }
         boolean isAuthenticated = source.misbehaviours().has(Misbehaviour.WORKGROUP)
                 ? Stream.of(source, target)
                         .allMatch(each -> each.misbehaviours().has(Misbehaviour.CLUSTER_SERVICE))
