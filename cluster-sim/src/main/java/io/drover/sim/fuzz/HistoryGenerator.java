@@ -245,7 +245,7 @@ final class HistoryGenerator {
     }
 
     private ClusterPlan windowsPlan(OptionalInt count) {
-        ClusterPlan plan = WindowsClusters.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
+        ClusterPlan plan = WindowsPlans.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
         plan.nodes().forEach(node -> nodes.add(node.id()));
         plan.vms().forEach(vm -> vms.add(vm.spec()));
         plan.windows().orElseThrow().roles().forEach(role -> vms.add(VmSpec.of(role.id(), role.memory())));

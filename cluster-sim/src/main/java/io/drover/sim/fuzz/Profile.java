@@ -391,7 +391,7 @@ public enum Profile {
             Trouble.BAD_NETWORK,
             Trouble.BAD_HYPERVISOR,
             Trouble.BAD_ZOOKEEPER)),
-    /** Rolling updates and failing hosts in a Windows cluster. See {@link WindowsClusters} and {@link WindowsTroubles}. */
+    /** Rolling updates and failing hosts in a Windows cluster. See {@link WindowsPlans} and {@link WindowsTroubles}. */
     WINDOWS(EnumSet.of(
             Trouble.POWER,
             Trouble.NETWORK,

@@ -1,6 +1,7 @@
 package io.drover.cli.output;
 
 import com.google.protobuf.Timestamp;
+import io.drover.model.text.Summaries;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -101,7 +102,7 @@ public final class Quantities {
 
     /** A number with its noun: {@code 1 VM}, {@code 2 VMs}. */
     public static String count(long number, String noun) {
-        return number + " " + noun + (number == 1 ? "" : "s");
+        return Summaries.count(number, noun);
     }
 
     private static String two(long large, String largeUnit, long small, String smallUnit) {

@@ -389,7 +389,7 @@ public final class FaultCatalog {
         Instant second = at.truncatedTo(ChronoUnit.SECONDS);
         boolean isComplete = run.failed().isEmpty() && run.pending().isEmpty();
         String text = "the maintenance run has " + (run.pending().isEmpty() ? "ended" : "stopped") + " at " + second
-                + " with " + run.done().size() + (run.done().size() == 1 ? " host" : " hosts") + " updated"
+                + " with " + Summaries.count(run.done().size(), "host") + " updated"
                 + (isComplete
                         ? ""
                         : ", " + run.failed().size() + " failed, "

@@ -26,6 +26,11 @@ public final class Summaries {
         return names.isEmpty() ? "none" : names.stream().map(Object::toString).collect(Collectors.joining(", "));
     }
 
+    /** Returns a number with its noun: {@code 1 VM}, {@code 2 VMs}. */
+    public static String count(long number, String noun) {
+        return number + " " + noun + (number == 1 ? "" : "s");
+    }
+
     /** Says how often something happened: {@code once}, {@code 3 times}. */
     public static String times(long count) {
         return count == 1 ? "once" : count + " times";

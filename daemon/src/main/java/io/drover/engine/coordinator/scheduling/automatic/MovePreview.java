@@ -1,6 +1,5 @@
 package io.drover.engine.coordinator.scheduling.automatic;
 
-import io.drover.cli.output.Quantities;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.scheduling.operations.RestartSteps;
 import io.drover.engine.coordinator.scheduling.operations.StorageSteps;
@@ -115,7 +114,7 @@ public final class MovePreview {
                 .flatMap(NodeView::report)
                 .flatMap(NodeReport::windows)
                 .ifPresent(windows -> notes.add("its Windows cluster pauses the host and moves its "
-                        + Quantities.count(windows.cluster().roles().size(), "role")));
+                        + Summaries.count(windows.cluster().roles().size(), "role")));
         return new Plan(plan.moves(), all, notes);
     }
 

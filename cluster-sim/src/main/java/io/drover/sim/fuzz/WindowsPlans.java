@@ -14,10 +14,10 @@ import java.util.Optional;
 import java.util.OptionalInt;
 
 /** Generates Windows clusters of two to four nodes, with only roles, or with VMs of Drover's own beside them. */
-final class WindowsClusters {
+final class WindowsPlans {
     private static final long GIB = 1L << 30;
 
-    private WindowsClusters() {}
+    private WindowsPlans() {}
 
     /** Plans at least two nodes, whatever the count. Two hosts have a Drover witness only sometimes. */
     static ClusterPlan plan(Dice dice, OptionalInt wanted, ClusterSettings settings, int driftPpm) {
