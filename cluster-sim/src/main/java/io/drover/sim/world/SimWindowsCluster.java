@@ -211,7 +211,7 @@ public final class SimWindowsCluster {
         if (state(node) != WindowsNodeState.DRAINING) {
             Pause fresh = new Pause(isByDrover, world.kernel().now(), WindowsNodeState.PAUSED);
             pauses.put(node, pause(node).orElse(fresh).in(WindowsNodeState.DRAINING));
-            roles.drainBegins(node);
+
             note(node + " is draining");
         }
     }

@@ -126,11 +126,6 @@ public final class WindowsRoles {
         }
     }
 
-    /** Lets a new drain try every node again. */
-    void drainBegins(NodeId node) {
-        on(node).stream().map(this::role).filter(role -> !needsStart(role)).forEach(role -> role.tried.clear());
-    }
-
     /** Returns whether a role of this node is moving, or has a node left to try. */
     boolean canDrain(NodeId node) {
         return on(node).stream()
@@ -153,12 +148,16 @@ public final class WindowsRoles {
         role.isFailed &= !guest.hasMemory();
         if (!quorum.isMember(owner)) {
             hypervisor(owner).kill(role.vm, GuestEvent.STOPPED_BY_WINDOWS);
+            role.tried.clear();
             return reassign(role);
         } else if (!quorum.isActive(owner)) {
             return true;
         } else if (needsStart(role)) {
             start(role);
             return true;
+        }
+        if (!cluster.isEmptying(owner)) {
+            role.tried.clear();
         }
         role.returnsTo = role.returnsTo.filter(home -> !home.equals(owner) && takes(home, role));
         Optional<NodeId> target = cluster.isEmptying(owner) ? target(role) : role.returnsTo;
