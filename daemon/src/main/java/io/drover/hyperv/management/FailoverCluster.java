@@ -105,10 +105,11 @@ public final class FailoverCluster {
     }
 
     private WindowsCluster described(String name, Map<String, String> names) {
+        // In the other order, a failover between the two queries would look like a live migration.
+        List<WindowsCluster.Role> roles = allRoles(names);
         List<WindowsCluster.Node> nodes = list(NODES).stream()
                 .map(node -> new WindowsCluster.Node(name(node), nodeState(node)))
                 .toList();
-        List<WindowsCluster.Role> roles = allRoles(names);
         List<WindowsCluster.Volume> volumes = calls
                 .listOptional(
                         "the Cluster Shared Volumes",
