@@ -1,6 +1,6 @@
 // One button for each action of the web UI. Each names its call, its form, and the role that it needs.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, counted, sentence } from "./format.js";
+import { PROTECTION_LEVELS, counted, sentence, windowsRoles } from "./format.js";
 import { listed, namesIn, ofSetting } from "./fields.js";
 import { call, live } from "./live.js";
 import { ask } from "./dialog.js";
@@ -39,6 +39,10 @@ const operate = one.bind(null, "operator");
 export const administer = one.bind(null, "administrator");
 const choices = Object.entries;
 
+/** A plan lists only Drover's own migrations. */
+const withoutMoves = (node) =>
+  windowsRoles(live.snapshot.status).some(({ host }) => host === node) ? "No other VM would be migrated." : undefined;
+
 export function drain(node, text) {
   // Defaults are left out, because older agents refuse fields that they do not know.
   const request = ({ target, deadline, immovable, force, leaveOthers }) => ({
@@ -70,6 +74,7 @@ export function drain(node, text) {
       text,
       name: text && `${text}: ${node}`,
       about: "Migrates all VMs to other hosts. The host stays in maintenance mode until you resume it.",
+      withoutMoves: withoutMoves(node),
     },
   );
 }
@@ -86,6 +91,7 @@ export const resume = (node) =>
 export const evacuate = (node) =>
   operate("Evacuate", node, "EvacuateNode", () => ({ node }), [], {
     about: "Migrates as many VMs as the other hosts have capacity for. The host does not enter maintenance mode.",
+    withoutMoves: withoutMoves(node),
   });
 
 export const balance = () => operate("Balance", "the hosts", "Balance", () => ({}));
@@ -179,6 +185,11 @@ export const dismissMissedUpdates = (node) =>
     },
   );
 
+export const dismissFailedUpdate = (node) =>
+  operate("Dismiss", "the failed update of " + node, "DismissMissedUpdates", () => ({ nodes: [node] }), [], {
+    about: "Dismiss it after you have fixed the host or removed the patch. Rolling updates can then install that patch on other hosts.",
+  });
+
 export const resumeMaintenance = () => operate("Resume", "the rolling update", "ResumeMaintenance", () => ({}));
 
 export const pauseMaintenance = () => operate("Pause", "the rolling update", "PauseMaintenance", () => ({}));
@@ -232,7 +243,7 @@ export const addVms = (found) =>
     ({ care, takeOver }, { name, node, hypervisorId, role }) => ({
       node,
       ...(takeOver && role && { takeOver }),
-      spec: { name, hypervisorId, ...(care && { care }) },
+      spec: { name, hypervisorId, care: care || (role && !takeOver ? "Watched" : undefined) },
     }),
     [
       {
@@ -249,6 +260,23 @@ export const addVms = (found) =>
         : []),
     ],
   );
+
+/** Offers to add the roles of Windows clusters that Drover does not monitor yet. */
+export function monitorRoles(roles) {
+  const others = roles.filter(({ monitored, host, isStranded }) => !monitored && host && !isStranded);
+  if (others.length === 0 || !live.snapshot.status.coordinator) return nothing;
+  const object = others.length === 1 ? others[0].name : counted(others.length, "role");
+  return button("administrator", {
+    verb: "Monitor",
+    object,
+    text: "Monitor " + counted(others.length, "role"),
+    name: "Monitor " + counted(others.length, "role"),
+    method: "AddVm",
+    fields: [],
+    about: "Drover records the load, uptime and incidents of a monitored role. Windows still starts it, moves it and fails it over.",
+    requests: () => others.map(({ name, host }) => ({ subject: name, request: { node: host, spec: { name, care: "Watched" } } })),
+  });
+}
 
 export const removeVms = (vms) => forEach("administrator", "Remove", vms, "RemoveVm", (form, vm) => ({ vm: vm.name }));
 

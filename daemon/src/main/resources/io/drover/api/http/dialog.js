@@ -9,7 +9,7 @@ const REASON = { name: "reason", label: "Reason (recorded in the event history)"
 
 const dialog = document.querySelector("dialog");
 
-function foreseen({ plan, report, notes = [], effects = [] }) {
+function foreseen({ plan, report, notes = [], effects = [] }, withoutMoves = "No VM would be migrated.") {
   const obstacles = [
     ...(plan?.blocked ?? []).map((each) => [each.vm, each.reason, each.remedy]),
     ...(report?.objections ?? []).map((each) => [each.vm, `${words(each.severity)}: ${each.text}`, each.remedy]),
@@ -27,9 +27,7 @@ function foreseen({ plan, report, notes = [], effects = [] }) {
         )
       : nothing,
     [...effects, ...notes].map((note) => html`<p>${plain(note)}</p>`),
-    moves.length + obstacles.length + (plan ? 0 : effects.length)
-      ? nothing
-      : html`<p>${plan ? "No VM would be migrated." : "No problems found."}</p>`,
+    moves.length + obstacles.length + (plan ? 0 : effects.length) ? nothing : html`<p>${plan ? withoutMoves : "No problems found."}</p>`,
   ];
 }
 
@@ -65,11 +63,12 @@ function preview(changes, present) {
  * `prepare` completes a request before its dry run, and resolves to {request} or {problem}.
  * With `isManual`, the dry run waits for a button. `proposal` may turn its answer into {values, note}: those values are
  * put into the form, and need another dry run.
+ * `withoutMoves` is what the preview says of a plan that has no migrations.
  * `present` draws the answer to a dry run. If one request covers several VMs, `outcomes` returns whether each is possible.
  */
 export function ask(action) {
   const { verb, object, method, requests, fields, about, prepare, isManual, proposal } = action;
-  const { hint = "Fill in the form.", present = foreseen, outcomes = () => [true] } = action;
+  const { hint = "Fill in the form.", present = (answer) => foreseen(answer, action.withoutMoves), outcomes = () => [true] } = action;
   const holder = document.createElement("div");
   let changes = [];
   let offered = {};

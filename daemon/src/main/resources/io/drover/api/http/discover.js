@@ -1,6 +1,20 @@
 // Every VM that the hosts have, clustered or not.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, badge, byName, counted, filter, pager, size, table, tellingOnce, total, vmLink, whenLoaded } from "./format.js";
+import {
+  PROTECTION_LEVELS,
+  badge,
+  byName,
+  counted,
+  filter,
+  pager,
+  size,
+  table,
+  tellingOnce,
+  total,
+  vmLink,
+  whenLoaded,
+  windowsRoles,
+} from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import * as actions from "./actions.js";
@@ -42,11 +56,11 @@ const row = (vm, tell) => [
   badge(vm.state),
   html`<details><summary>${size(vm.memory)}, ${counted(vm.cpus, "processor")}</summary>${lines(parts(vm))}</details>`,
   MANAGERS[vm.manager],
-  html`<div>${PROTECTION_LEVELS[vm.bestCare] ?? "cannot be added"} <small class="lines">${tell(vm.name, vm.obstacle)}</small></div>`,
+  html`<div>${PROTECTION_LEVELS[vm.bestCare] ?? "cannot be added"} <small class="lines">${vm.manager === "WindowsCluster" ? "Windows fails it over" : tell(vm.name, vm.obstacle)}</small></div>`,
   canBeAdded(vm) ? actions.addVms([vm]) : nothing,
 ];
 
-function list({ vms, silentNodes }, place) {
+function list({ vms, silentNodes }, { status }, place) {
   const wanted = (place.filter ?? "").toLowerCase().split(/[\s*]+/);
   const matching = vms.filter((vm) => {
     const names = [vm.name, vm.nameOnHost, vm.nameInCluster, vm.node, vm.guestName];
@@ -58,7 +72,7 @@ function list({ vms, silentNodes }, place) {
   const page = Math.max(0, Math.min(Number(place.page) || 0, pages - 1));
   const tell = tellingOnce();
   return html`
-    <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> ${filter("Filter VMs", place)}</div>
+    <div class="title"><h2>${counted(matching.length, "VM")} on the hosts</h2> <div class="buttons">${filter("Filter VMs", place)} ${actions.monitorRoles(windowsRoles(status))}</div></div>
     ${silentNodes.map(({ key, value }) => html`<p class="refusal">The VMs of ${key} cannot be listed: ${value}.</p>`)}
     <div class="card">
       ${chosen.bar(matching.filter(canBeAdded), actions.addVms)}
@@ -73,4 +87,4 @@ function list({ vms, silentNodes }, place) {
 
 /** Asks again at once when a VM was added or removed. */
 export const discover = (snapshot, place) =>
-  whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, place));
+  whenLoaded(load("DiscoverVms", {}, { key: total(snapshot.vms), reloadMillis: RELOAD_MILLIS }), (found) => list(found, snapshot, place));

@@ -22,13 +22,29 @@ function dismiss({ at }) {
 export const openFailover = ({ failovers }, { kind, subject }) =>
   kind === "node_down" ? failovers.find(({ node, down }) => down && node === subject) : undefined;
 
+/** Returns the latest failover from a node of a Windows cluster. Only the status's news tells of roles, as "HOST@TIME". */
+function lastInWindows({ news, newsDetails, windowsClusters }) {
+  const hosts = windowsClusters.flatMap(({ nodes }) => nodes.map(({ host }) => host));
+  return newsDetails
+    .map((details, index) => ({ ...details, text: news[index] }))
+    .filter(({ kind, nodes }) => kind === "failover" && hosts.includes(nodes[0]))
+    .map(({ subject, nodes, vms, text }) => ({ node: nodes[0], at: subject.split("@").at(-1), down: vms.length, text }))
+    .sort((one, other) => Date.parse(other.at) - Date.parse(one.at))[0];
+}
+
+/** The news of a host covers Drover's own VMs too. */
+function latest({ failovers: [own], status }) {
+  const news = lastInWindows(status);
+  return news && (!own || own.node === news.node || Date.parse(own.at) < Date.parse(news.at)) ? news : own;
+}
+
 export function banner(snapshot) {
-  const [last] = snapshot.failovers;
+  const last = latest(snapshot);
   const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
   if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
-      <p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>
+      ${last.text ? html`<p><strong>Failover on ${time(last.at)}:</strong> ${last.text}.</p>` : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`}
       <div class="buttons">${story(last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }

@@ -78,6 +78,16 @@ export function tellingOnce(atTheTop = []) {
 /** A VM that is off although it should run is waiting for something. */
 export const stateOf = (vm) => (vm.state === "Off" && vm.desired === "Running" ? "StartPending" : vm.state);
 
+/** Whether a node in this state takes no part in its Windows cluster. A paused node does. */
+export const isOut = (state) => ["down", "joining", "unknown"].includes(state);
+
+/** Returns the roles of all Windows clusters. The state of one that `isStranded` on a node that is out may be outdated. */
+export const windowsRoles = ({ windowsClusters }) =>
+  windowsClusters.flatMap(({ nodes, roles }) => {
+    const out = nodes.filter(({ state }) => isOut(state)).map(({ name }) => name.toLowerCase());
+    return roles.map((role) => ({ ...role, isStranded: out.includes(role.owner.toLowerCase()) }));
+  });
+
 const CLOCK = new Intl.DateTimeFormat(undefined, {
   month: "short",
   day: "numeric",

@@ -1,4 +1,4 @@
-// One host: its load, its VMs, its checks and storage, what would keep VMs on it, and its events.
+// One host: its load, its VMs and roles, its checks and storage, what would keep VMs on it, and its events.
 import { html, nothing } from "./lit-html.js";
 import {
   address,
@@ -7,6 +7,7 @@ import {
   duration,
   facts,
   pager,
+  plain,
   section,
   size,
   table,
@@ -19,7 +20,7 @@ import {
 import { load } from "./live.js";
 import { evictionButtons } from "./eviction.js";
 import { graphs } from "./graph.js";
-import { hostButtons, roles, states } from "./hosts.js";
+import { hostButtons, roleState, roles, rolesOn, stateBadge, states, withoutRoles } from "./hosts.js";
 import { reasons } from "./overview.js";
 import { vmTable } from "./vms.js";
 import { eventTable } from "./timeline.js";
@@ -32,6 +33,39 @@ function staying({ drain }, tell) {
   const rows = (drain?.obstacle?.parts ?? []).map(({ vm, why }) => [vmLink(vm), tell(vm, why)]);
   return rows.length ? section("staying", "VMs that block a drain", nothing, table("Blocked migrations", ["VM", "Reason"], rows)) : nothing;
 }
+
+function ownVms(snapshot, place, tell) {
+  const status = { ...snapshot.status, vms: withoutRoles(snapshot.status) };
+  return status.vms.length || snapshot.pages > 1
+    ? section("guests", "VMs", nothing, [vmTable({ ...snapshot, status }, place, tell, "node"), pager(snapshot, place)])
+    : nothing;
+}
+
+function roleTable({ status }, { name }) {
+  const hosted = rolesOn(status, name);
+  if (hosted.length === 0) return nothing;
+  return section("roles", "Windows roles", actions.monitorRoles(hosted), [
+    html`<p class="muted">Windows fails these roles over. To start, stop or move one, use Failover Cluster Manager.</p>`,
+    table(
+      "Roles of " + name,
+      ["VM", "State", "Role", "Monitored"],
+      hosted.map((role) => [
+        role.monitored ? vmLink(role.name) : role.name,
+        badge(...roleState(role, status.vms)),
+        role.group,
+        role.monitored ? "yes" : "no",
+      ]),
+    ),
+  ]);
+}
+
+const inWindows = ({ cluster, node, state, stateInCluster, trouble, refusal, updateHoldup }) => ({
+  "Windows cluster": cluster,
+  "Windows node": node && `${node}, ${stateInCluster || state}`,
+  "No answer": plain(trouble),
+  "Waits because": plain(refusal),
+  "Cannot be updated": plain(updateHoldup),
+});
 
 const checks = ({ name, probes, faults }) =>
   probes.length + faults.length === 0
@@ -75,14 +109,14 @@ export function host(snapshot, place) {
   const tell = tellingOnce(reasons(snapshot));
   return html`
     <div class="title">
-      <h2>${node.name}</h2> ${states(node).map((each) => badge(...each))}
-      <div class="buttons">${node.witness ? nothing : hostButtons(node, node.vms.length)} ${evictionButtons(node)}</div>
+      <h2>${node.name}</h2> ${states(snapshot, node).map(stateBadge)}
+      <div class="buttons">${node.witness ? nothing : hostButtons(snapshot.status, node, node.vms.length)} ${evictionButtons(node)}</div>
     </div>
     <div class="columns">
       <div class="side">
         ${recovery({ node: node.name }, snapshot.status.vms, node)}
         ${staying(node, tell)} ${node.witness ? nothing : graphs({ node: node.name }, node.cpus, node.memoryTotal, events.answer?.events)}
-        ${snapshot.matching ? section("guests", "VMs", nothing, [vmTable(snapshot, place, tell, "node"), pager(snapshot, place)]) : nothing}
+        ${ownVms(snapshot, place, tell)} ${roleTable(snapshot, node)}
         ${checks(node)} ${storage(node)}
         ${section(
           "history",
@@ -96,6 +130,8 @@ export function host(snapshot, place) {
           Role: roles(snapshot.status, node),
           Since: node.since && time(node.since),
           "Paused by": node.state === "Paused" && [node.actor, node.reason].filter(Boolean).join(": "),
+          ...(node.windows && inWindows(node.windows)),
+          "After its update": plain(node.rollingUpdate?.shortfall),
           Memory: node.memoryTotal > 0 && `${size(node.memoryAvailable)} free of ${size(node.memoryTotal)}`,
           Processors: node.cpus || "",
           Switches: node.switches.join(", "),

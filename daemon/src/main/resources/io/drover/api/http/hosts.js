@@ -1,15 +1,82 @@
-// Hosts as cards with their VMs in them, beside the running operations and the votes.
+// Hosts as cards with their VMs and roles in them, beside the Windows clusters, the running operations and the votes.
 import { html, nothing } from "./lit-html.js";
-import { PROTECTION_LEVELS, address, badge, counted, filter, hostLink, mood, pager, size, stateOf, table, words } from "./format.js";
+import {
+  PROTECTION_LEVELS,
+  address,
+  badge,
+  byName,
+  counted,
+  filter,
+  hostLink,
+  isOut,
+  mood,
+  pager,
+  size,
+  stateOf,
+  windowsRoles,
+  words,
+} from "./format.js";
 import { recent } from "./operations.js";
 import * as actions from "./actions.js";
+
+const ROLES_LISTED = 24;
+const ROLE_MOODS = { online: "good", offline: "idle", failed: "bad", pending: "busy" };
+const VOLUME_MOODS = { online: "good", redirected: "good", "no access": "bad", "in maintenance": "idle" };
+const MOOD_ORDER = ["bad", "warn", "busy", "idle", "good"];
+
+const worstFirst = (one, other) => MOOD_ORDER.indexOf(one) - MOOD_ORDER.indexOf(other);
+
+/** Returns the state of a role, and its mood. Windows calls a role online although its VM is paused. */
+export function roleState({ name, state, isStranded }, vms) {
+  if (isStranded && state !== "offline" && state !== "failed") return ["awaiting failover", "warn"];
+  if (state === "online" && vms.some((vm) => vm.name === name && vm.state === "Paused")) return ["paused", "warn"];
+  return [state, ROLE_MOODS[state] ?? "warn"];
+}
+
+/** Returns a snapshot's VMs without the monitored roles that a Windows cluster lists, because those are drawn as roles. */
+export function withoutRoles(status) {
+  const listed = new Set(
+    windowsRoles(status)
+      .filter(({ host }) => host)
+      .map(({ name }) => name),
+  );
+  return status.vms.filter((vm) => !(vm.windowsRole && listed.has(vm.name)));
+}
+
+export const rolesOn = (status, node) =>
+  windowsRoles(status)
+    .filter(({ host }) => host === node)
+    .sort((one, other) => byName(one.name, other.name));
+
+function roleChip({ name, monitored }, [state, kind]) {
+  const content = html`<b>${name}</b> <small>${state}</small>`;
+  return html`
+    <li class="vm role ${kind}" data-state=${state}>
+      ${monitored ? html`<a href=${address({ view: "vm", name })} title=${name}>${content}</a>` : html`<span title=${name}>${content}</span>`}
+    </li>`;
+}
+
+function roleList(roles, { vms }, node) {
+  if (roles.length === 0) return nothing;
+  const all = roles.map((role) => [role, roleState(role, vms)]);
+  // Only then, because roles that change places are hard to follow.
+  if (all.length > ROLES_LISTED) all.sort(([, one], [, other]) => worstFirst(one[1], other[1]));
+  return html`
+    <div class="roles">
+      <p class="muted">${counted(roles.length, "Windows role")}</p>
+      <ul class="vms">
+        ${all.slice(0, ROLES_LISTED).map((each) => roleChip(...each))}
+        ${all.length > ROLES_LISTED ? html`<li class="more"><a href=${address({ view: "host", name: node })}>${all.length - ROLES_LISTED} more</a></li>` : nothing}
+      </ul>
+    </div>`;
+}
 
 function chip(vm, isArriving) {
   const state = stateOf(vm);
   const note = vm.move
     ? `${isArriving ? "from " + vm.move.source : "to " + vm.move.target}, ${vm.move.percent} %`
     : vm.state === "Running"
-      ? (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) || size(vm.memory)
+      ? (vm.windowsRole && "Windows role") || (vm.care !== "Protected" && PROTECTION_LEVELS[vm.care]) || size(vm.memory)
       : words(state);
   return html`
     <li class="vm ${mood(state)} ${isArriving ? "arriving" : ""}" data-state=${vm.state}>
@@ -18,13 +85,22 @@ function chip(vm, isArriving) {
     </li>`;
 }
 
-function guests(snapshot, node, hasOthers = false) {
-  const { vms } = snapshot.status;
+/** Counts the VMs of a card that are not drawn as roles. Of a long list, the snapshot has only the first. */
+function vmCount({ status, hosted }, node) {
+  const isHere = (vm) => vm.node === node;
+  const shown = withoutRoles(status).filter(isHere).length;
+  const isCut = hosted[node] > status.vms.filter(isHere).length;
+  const isCounted = ({ monitored, host, state }) => monitored && host && (state === "offline" || state === "failed" ? "" : host) === node;
+  return isCut ? Math.max(shown, hosted[node] - windowsRoles(status).filter(isCounted).length) : shown;
+}
+
+function guests(snapshot, node, ifEmpty) {
+  const vms = withoutRoles(snapshot.status);
   const own = vms.filter((vm) => vm.node === node);
   const arriving = vms.filter((vm) => vm.move?.target === node && vm.node !== node);
-  const more = snapshot.hosted[node] - own.length;
-  return own.length + arriving.length === 0
-    ? html`<p class="empty">${hasOthers ? "No clustered VMs" : "No VMs"}</p>`
+  const more = vmCount(snapshot, node) - own.length;
+  return own.length + arriving.length + more === 0
+    ? ifEmpty
     : html`
     <ul class="vms">
       ${own.map((vm) => chip(vm, false))} ${arriving.map((vm) => chip(vm, true))}
@@ -40,18 +116,29 @@ function unclustered({ name, state, otherVms }) {
     : html`<p><a href=${address({ view: "discover", filter: name })}>${count}</a></p>`;
 }
 
-const windows = ({ name, nodes, volumes, roles }) => html`
-  <section class="card" aria-label="Windows cluster ${name}">
-    <h2>Windows cluster ${name}</h2>
-    ${table(
-      "Nodes and volumes of " + name,
-      ["Host or volume", "State", "Roles"],
-      [
-        ...nodes.map((node) => [node.name, node.state, roles.filter((role) => role.owner === node.name).length]),
-        ...volumes.map((volume) => [volume.name, volume.state, ""]),
-      ],
-    )}
-  </section>`;
+const nodeMood = (state) => (state === "up" ? "good" : state === "draining" ? "busy" : isOut(state) ? "bad" : "warn");
+
+/** Whether a host is away as a normal part of a rolling update. */
+const isUpdating = ({ causes }, host) =>
+  causes.some(({ isPlanned, subject, nodes }) => isPlanned && (subject === host || nodes.includes(host)));
+
+function windowsCluster(snapshot, cluster) {
+  const { name, nodes, volumes } = cluster;
+  const roles = windowsRoles({ windowsClusters: [cluster] });
+  const node = ({ name, host, state }) => html`
+    <li>
+      <span>${name} <small>${host ? (host.toLowerCase() === name.toLowerCase() ? nothing : host) : "no agent"}</small></span>
+      ${badge(state, host && isUpdating(snapshot, host) ? "busy" : nodeMood(state))}
+    </li>`;
+  return html`
+    <section class="card windows" aria-label="Windows cluster ${name}">
+      <h2>Windows cluster ${name}</h2>
+      <ul class="parts" aria-label="Nodes">${nodes.map(node)}</ul>
+      ${volumes.length ? html`<ul class="parts" aria-label="Cluster Shared Volumes">${volumes.map(({ name, state }) => html`<li><span>${name}</span> ${badge(state, VOLUME_MOODS[state] ?? "warn")}</li>`)}</ul>` : nothing}
+      ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">Drover sees the roles of a node without an agent only if they are down.</p>`}
+      <div class="buttons">${actions.monitorRoles(roles)}</div>
+    </section>`;
+}
 
 const gauge = (label, share, text) => html`
   <div class="gauge"><span>${label}</span><span>${text}</span>
@@ -59,34 +146,48 @@ const gauge = (label, share, text) => html`
   </div>`;
 
 /** Returns a host's states, the worst first, each with its mood. */
-export function states({ state, health, faults, drainStatus }) {
+export function states(snapshot, { name, state, health, faults, drainStatus, windows }) {
+  const inWindows = windows && (windows.stateInCluster || windows.state);
+  const calm = (kind) => (isUpdating(snapshot, name) ? "busy" : kind);
   const all = [
-    faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), mood(health)],
+    faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), calm(mood(health))],
     drainStatus === "Failed" && ["drain failed", "warn"],
-    [state, mood(state)],
+    [state, calm(mood(state))],
+    inWindows && inWindows !== "up" && [`${inWindows} in Windows`, calm(nodeMood(inWindows))],
   ].filter(Boolean);
-  const rank = ([, kind]) => ["bad", "warn", "busy", "idle", "good"].indexOf(kind);
-  return all.sort((one, other) => rank(one) - rank(other));
+  return all.sort(([, one], [, other]) => worstFirst(one, other));
 }
+
+/** Draws one of a host's `states`. Unlike `badge`, it keeps the capital letter of Windows. */
+export const stateBadge = ([text, kind]) => (text.includes(" ") ? html`<span class="badge ${kind}">${text}</span>` : badge(text, kind));
 
 export const roles = ({ coordinator }, node) =>
   [node.name === coordinator && "coordinator", node.witness ? "witness" : node.voter && "voter"].filter(Boolean).join(", ");
 
-export const hostButtons = (node, hasVms) => [
-  node.state === "Paused" ? actions.resume(node.name) : nothing,
-  node.state === "Up" ? actions.drain(node.name) : nothing,
-  node.state === "Up" && hasVms ? actions.evacuate(node.name) : nothing,
-];
+export const hostButtons = ({ coordinator }, node, hasVms) =>
+  coordinator
+    ? [
+        node.state === "Paused" ? actions.resume(node.name) : nothing,
+        node.state === "Up" ? actions.drain(node.name) : nothing,
+        node.state === "Up" && (hasVms || node.windows?.roles.length) ? actions.evacuate(node.name) : nothing,
+      ]
+    : nothing;
 
 function card(snapshot, node) {
   const used = node.memoryTotal - node.memoryAvailable;
   const isReporting = ["Up", "Paused", "Quarantined"].includes(node.state) && node.memoryTotal > 0;
-  const all = states(node);
+  const all = states(snapshot, node);
+  const hosted = rolesOn(snapshot.status, node.name);
+  const empty = node.otherVms.length
+    ? "No clustered VMs"
+    : node.windows && !node.windows.stateInCluster
+      ? "Its Windows roles are unknown"
+      : "No VMs";
   return html`
     <article class="card host ${all[0][1]}" data-node=${node.name} data-state=${node.state} aria-label=${node.name}>
       <div class="title">
         <h3>${hostLink(node.name)}</h3> <span class="muted">${roles(snapshot.status, node)}</span>
-        <span class="badges">${all.filter(([word], at) => at === 0 || word !== "Up").map((each) => badge(...each))}</span>
+        <span class="badges">${all.filter(([word], at) => at === 0 || word !== "Up").map(stateBadge)}</span>
       </div>
       ${node.state === "Paused" && node.actor ? html`<p class="muted">Put into maintenance mode by ${node.actor}${node.reason && ": " + node.reason}</p>` : nothing}
       ${
@@ -101,41 +202,44 @@ function card(snapshot, node) {
         node.witness
           ? nothing
           : html`
-        ${guests(snapshot, node.name, node.otherVms.length > 0)} ${unclustered(node)}
-        <div class="buttons">${hostButtons(node, snapshot.hosted[node.name])}</div>`
+        ${guests(snapshot, node.name, hosted.length ? nothing : html`<p class="empty">${empty}</p>`)}
+        ${roleList(hosted, snapshot.status, node.name)} ${unclustered(node)}
+        <div class="buttons">${hostButtons(snapshot.status, node, snapshot.hosted[node.name])}</div>`
       }
     </article>`;
 }
 
-const votes = (quorum) => html`
+const votes = (snapshot, quorum) => html`
   <section class="card" aria-labelledby="votes">
     <h2 id="votes">Quorum</h2>
     <p>${quorum.alive} of ${quorum.voters.length} voters are reachable. Quorum requires ${quorum.majority}.</p>
+    ${quorum.unneeded ? html`<p class="muted">This is Drover's quorum. No VM depends on it, because Windows has its own.</p>` : nothing}
     <ul class="voters">
-      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "reachable" : "unresponsive", voter.alive ? "good" : "bad")}</li>`)}
+      ${quorum.voters.map((voter) => html`<li>${voter.node} ${badge(voter.alive ? "reachable" : "unresponsive", voter.alive ? "good" : isUpdating(snapshot, voter.node) ? "busy" : "bad")}</li>`)}
     </ul>
     ${quorum.change ? html`<p class="muted">Next change: ${quorum.change}</p>` : nothing}
   </section>`;
 
 export function hosts(snapshot, place) {
-  const { nodes, quorum, windowsClusters } = snapshot.status;
+  const { nodes, quorum, windowsClusters, coordinator } = snapshot.status;
   const latest = recent(snapshot).slice(0, 4);
   return html`
     <div class="columns">
       <section aria-labelledby="all-hosts">
-        <div class="title"><h2 id="all-hosts">${counted(snapshot.matching, nodes.some((node) => node.witness) ? "node" : "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${actions.balance()}</div></div>
+        <div class="title"><h2 id="all-hosts">${counted(snapshot.matching, nodes.some((node) => node.witness) ? "node" : "host")}</h2> <div class="buttons">${filter("Filter hosts", place)} ${coordinator && !quorum?.unneeded ? actions.balance() : nothing}</div></div>
         <div class="cards">
           ${nodes.map((node) => card(snapshot, node))}
-          ${snapshot.hosted[""] ? html`<article class="card unplaced" data-node=""><h3>Not running</h3>${guests(snapshot, "")}</article>` : nothing}
+          ${vmCount(snapshot, "") ? html`<article class="card unplaced" data-node=""><h3>Not running</h3>${guests(snapshot, "", nothing)}</article>` : nothing}
         </div>
         ${pager(snapshot, place)}
       </section>
       <div class="side">
+        ${windowsClusters.map((cluster) => windowsCluster(snapshot, cluster))}
         <section class="card" aria-labelledby="recent">
           <h2 id="recent">Operations</h2>
           ${latest.length ? latest.map((each) => each.summary()) : html`<p class="muted">No recent operations.</p>`}
         </section>
-        ${quorum ? votes(quorum) : nothing} ${windowsClusters.map(windows)}
+        ${quorum ? votes(snapshot, quorum) : nothing}
       </div>
     </div>`;
 }

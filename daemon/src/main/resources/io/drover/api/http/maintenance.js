@@ -1,6 +1,6 @@
 // The current or last rolling update, the window in which the cluster begins the next, and each host's last update.
 import { html, nothing } from "./lit-html.js";
-import { badge, counted, dateAndTime, hostLink, plain, section, table, time } from "./format.js";
+import { badge, counted, dateAndTime, hostLink, plain, section, sentence, table, time } from "./format.js";
 import { load } from "./live.js";
 import * as actions from "./actions.js";
 
@@ -11,6 +11,9 @@ const STAGES = {
   Working: "is updating",
   Returning: "is waiting for the return of",
 };
+
+/** Returns what the run waits for on its current host, or why it has stopped. */
+const noteOn = (node, lead) => plain(lead?.note.replace(node + ": ", ""));
 
 /** Says how the run stands, worded to follow "The rolling update"; nothing if it has been over for a day. */
 export function progress({ at, settings: { maintenance: run, maintenanceLead: lead } }) {
@@ -26,10 +29,13 @@ export function progress({ at, settings: { maintenance: run, maintenanceLead: le
   if (!runner) return `${paused ? "is paused" : "has stopped"}. The next host is ${pending[0]}.`;
   if (Date.parse(lead?.order?.at) > Date.parse(at)) return html`starts on ${time(lead.order.at)}.`;
   const counts = `${done.length} of ${done.length + failed.length + pending.length} done`;
-  return `${STAGES[stage]} ${pending[0]} (${counts})${paused ? ", and will pause after the current host" : ""}.`;
+  // The other notes tell steps, which the stage tells too.
+  const note = noteOn(pending[0], lead);
+  return html`${STAGES[stage]} ${pending[0]} (${counts})${paused ? ", and will pause after the current host" : ""}.
+    ${note.startsWith("waiting") ? html`<span class="advice">${sentence(note)}.</span>` : nothing}`;
 }
 
-const hosts = ({ done, failed, pending, stage }, note) =>
+const hosts = ({ done, failed, pending, stage }, lead) =>
   table(
     "Hosts of the rolling update",
     ["Host", "State", "Note"],
@@ -39,7 +45,7 @@ const hosts = ({ done, failed, pending, stage }, note) =>
       ...pending.map((node, at) => [
         hostLink(node),
         at === 0 && stage !== "Waiting" ? badge(stage, "busy") : badge("Waiting"),
-        at === 0 ? plain(note.replace(node + ": ", "")) : "",
+        at === 0 ? noteOn(node, lead) : "",
       ]),
     ],
   );
@@ -51,7 +57,9 @@ const lastUpdates = (updates) =>
     updates.map(({ node, updatedAt, missed }) => [
       hostLink(node),
       updatedAt ? dateAndTime(updatedAt) : "no update recorded",
-      missed ? html`<span>${missed.dismissed ? badge("Dismissed", "idle") : badge("Missed")} ${plain(missed.why)}</span>` : "",
+      missed
+        ? html`<span>${missed.dismissed ? badge("Dismissed", "idle") : badge(missed.installed ? "Failed" : "Missed")} ${plain(missed.why)}</span>`
+        : "",
     ]),
   );
 
@@ -72,7 +80,7 @@ export function maintenance() {
       ${until ? html`No host update starts after ${time(until)}.` : nothing}
       ${nextWindow ? html`The next maintenance window opens on ${time(nextWindow)} (${values["maintenance.window"]}).` : nothing}
     </p>`,
-    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead?.note ?? "") : nothing,
+    run?.pending.length + run?.done.length + run?.failed.length > 0 ? hosts(run, lead) : nothing,
     hostUpdates.length ? lastUpdates(hostUpdates) : nothing,
   ]);
 }

@@ -1,6 +1,6 @@
 // The cluster's verdict in one sentence, and each cause of trouble in one line with the button that helps.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, plain, sentence, some, total, withCommand } from "./format.js";
+import { address, badge, counted, plain, sentence, some, total, windowsRoles, withCommand } from "./format.js";
 import { openFailover, story } from "./failover.js";
 import { live } from "./live.js";
 import { progress } from "./maintenance.js";
@@ -24,7 +24,11 @@ const BY_REMEDY = {
 const BY_KIND = {
   drain_failed: (node) => [link("Remaining VMs", { view: "host", name: node }), actions.drain(node, "Drain again")],
   maintenance_failed: (node) => [openHost(node), actions.resume(node)],
-  update_missed: (node) => [link("View updates", { view: "operations" }), actions.dismissMissedUpdates(node)],
+  update_missed: (node, { cause }) => [
+    link("View updates", { view: "operations" }),
+    cause === "update_failed" ? actions.dismissFailedUpdate(node) : actions.dismissMissedUpdates(node),
+  ],
+  windows_cluster_degraded: (part, { nodes }) => nodes.map(openHost),
   fencing_device: openHost,
   node_away: openHost,
   node_down: openHost,
@@ -51,9 +55,14 @@ const IN_SIGHT = {
   keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
   check_host: "Check the host's power, network and agent.",
   check_disks: "Check that its storage is reachable and has free space. Turning it off loses its unsaved data.",
+  check_windows_node: "Check that the host is on, and that its cluster service is running.",
+  start_role: "Find the cause in Failover Cluster Manager, and start the role there.",
+  check_volume: "Check the storage and the paths to it.",
 };
 
-function nextStep({ remedy, toDo, vmCount }, hasButton) {
+function nextStep({ kind, cause, remedy, toDo, vmCount }, hasButton) {
+  if (kind === "update_missed" && cause === "update_failed")
+    return "Fix the host or remove the patch. No rolling update starts until you dismiss this.";
   if (remedy === "clear_faults") return vmCount ? "Drain the host and repair it." : "Repair the host, and then clear its faults.";
   return IN_SIGHT[remedy] ?? (toDo && !hasButton ? withCommand(sentence(toDo)) : "");
 }
@@ -71,9 +80,12 @@ export const reasons = ({ causes, status }) => causes.map((cause) => reason(caus
 
 /** Warns if a cause's host has taken the last spare vote with it. */
 const lastVote = ({ subject }, { quorum }) =>
-  quorum?.spare === 0 && quorum.voters.some(({ node, alive }) => node === subject && !alive)
+  quorum?.spare === 0 && !quorum.unneeded && quorum.voters.some(({ node, alive }) => node === subject && !alive)
     ? " If one more voter fails, the cluster loses quorum."
     : "";
+
+/** Nobody has to act on a normal part of a rolling update. */
+const plannedLine = ({ title }) => html`<li><span>${badge("planned", "busy")} ${title}</span></li>`;
 
 function line(cause, snapshot) {
   const { title, isCritical, kind, remedy, subject, toDo, vms, vmCount, details, count } = cause;
@@ -98,18 +110,41 @@ function line(cause, snapshot) {
     </li>`;
 }
 
-function verdict({ status, problems, guarded, unguarded, off, causes }) {
-  if (status.health === "NoCoordinator") return ["bad", "The cluster has no coordinator, so it cannot fail over or migrate VMs."];
-  const care = `${counted(guarded, "VM")} highly available${unguarded ? `, ${unguarded.toLocaleString("en")} without failover` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}`;
-  if (problems) return [causes[0].isCritical ? "bad" : "warn", `${counted(problems, "problem")}. ${care}.`];
-  if (unguarded && !guarded)
+function protection({ guarded, unguarded, off, roles }) {
+  const own = `${counted(guarded, "VM")} highly available${unguarded ? `, ${unguarded.toLocaleString("en")} without failover` : ""}${off ? `, ${off.toLocaleString("en")} off` : ""}.`;
+  if (!roles) return own;
+  const others = guarded ? own : unguarded ? `${counted(unguarded, "other VM")} without failover.` : "";
+  return `${counted(roles, "role")} protected by Windows. ${others}`.trim();
+}
+
+function verdict(snapshot) {
+  const { status, problems, guarded, unguarded, roles, causes } = snapshot;
+  const unplanned = causes.filter(({ isPlanned }) => !isPlanned);
+  const count = problems - causes.length + unplanned.length;
+  if (problems && !count) return ["busy", `A host is being updated. ${protection(snapshot)}`];
+  if (status.health === "NoCoordinator") {
+    return [
+      "bad",
+      status.windowsClusters.length
+        ? "Drover has no coordinator. Windows still fails over its roles."
+        : "The cluster has no coordinator, so it cannot fail over or migrate VMs.",
+    ];
+  }
+  if (count) return [unplanned[0]?.isCritical ? "bad" : "warn", `${counted(count, "problem")}. ${protection(snapshot)}`];
+  if (unguarded && !guarded && !roles)
     return ["warn", `No problems, but ${counted(unguarded, "VM")} ${unguarded === 1 ? "is" : "are"} not highly available.`];
-  return ["good", `No problems. ${care}.`];
+  return ["good", `No problems. ${protection(snapshot)}`];
 }
 
 function figures({ status, nodes, vms, outside, openNodes }) {
   const part = (count, all, noun) => (count === all ? "" : `${count.toLocaleString("en")} of `) + counted(all, noun);
-  const running = total(vms) ? part((vms.Running ?? 0) + (vms.Migrating ?? 0), total(vms), "VM") + " running" : "no clustered VMs";
+  const roles = windowsRoles(status);
+  const online = roles.filter(({ state, isStranded }) => state === "online" && !isStranded);
+  const others = roles.filter(({ monitored }) => !monitored);
+  // The monitored roles are among the VMs.
+  const all = total(vms) + others.length;
+  const count = (vms.Running ?? 0) + (vms.Migrating ?? 0) + online.filter(({ monitored }) => !monitored).length;
+  const running = all ? part(count, all, "VM") + " running" : "no clustered VMs";
   return html`
     <p class="muted" id="figures">
       ${part(nodes.Up ?? 0, total(nodes), "node")} in service · ${running}
@@ -137,7 +172,7 @@ export function overview(snapshot) {
       ${
         problems
           ? html`<ul id="problems">
-        ${causes.map((cause) => line(cause, snapshot))} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
+        ${causes.map((cause) => (cause.isPlanned ? plannedLine(cause) : line(cause, snapshot)))} ${problems > causes.length ? html`<li>And ${problems - causes.length} more.</li>` : nothing}
       </ul>`
           : nothing
       }

@@ -46,7 +46,9 @@ function about(vm, { failover, replicaRecovery } = {}) {
     Since: vm.since && time(vm.since),
     Detail: vm.detail && plain(vm.detail),
     "Protection level": [PROTECTION_LEVELS[vm.care ?? "Protected"], vm.obstacle].filter(Boolean).join(": "),
-    "Fails over": failover && (failover.possible ? html`to ${hostLink(failover.target)}` : manualFailover(replicaRecovery)),
+    "Fails over": vm.windowsRole
+      ? failover?.why || "by Windows"
+      : failover && (failover.possible ? html`to ${hostLink(failover.target)}` : manualFailover(replicaRecovery)),
     "Failover time": failover?.estimate && failoverTime(failover.estimate),
     Memory: size(vm.memory),
     Processors: vm.cpus,
@@ -63,7 +65,7 @@ function about(vm, { failover, replicaRecovery } = {}) {
   });
 }
 
-const buttons = ({ vm, candidates, settings }) => [
+const controls = ({ vm, candidates }) => [
   vm.node
     ? actions.migrate(
         [vm],
@@ -73,6 +75,11 @@ const buttons = ({ vm, candidates, settings }) => [
   vm.desired === "Off" || ["Failed", "Off", "Paused", "Saved"].includes(vm.state) ? actions.start([vm]) : nothing,
   vm.desired === "Running" && vm.node ? actions.restart([vm]) : nothing,
   vm.desired === "Running" ? actions.stop([vm]) : nothing,
+];
+
+/** Only Windows starts, stops and moves its roles. */
+const buttons = ({ vm, candidates, settings }) => [
+  vm.windowsRole ? nothing : controls({ vm, candidates }),
   actions.setVms([vm], vmSettings(), Object.fromEntries(settings.map(({ key, value }) => [key, value]))),
   actions.removeVms([vm]),
 ];
@@ -81,11 +88,13 @@ const why = ({ vm, sentences, candidates }) =>
   section("why", "Placement", nothing, [
     sentences.map((text) => html`<p>${text.startsWith(vm.name) ? plain(text) : sentence(plain(text))}.</p>`),
     vm.move ? html`<progress max="100" value=${vm.move.percent} aria-label="Migration to ${vm.move.target}"></progress>` : nothing,
-    table(
-      "Hosts",
-      ["Host", "Can run this VM", "Reason"],
-      candidates.slice(0, HOSTS_LISTED).map((each) => [hostLink(each.node), each.possible ? "yes" : "no", plain(each.why)]),
-    ),
+    vm.windowsRole
+      ? html`<p class="muted">To start, stop or move this role, use Failover Cluster Manager.</p>`
+      : table(
+          "Hosts",
+          ["Host", "Can run this VM", "Reason"],
+          candidates.slice(0, HOSTS_LISTED).map((each) => [hostLink(each.node), each.possible ? "yes" : "no", plain(each.why)]),
+        ),
   ]);
 
 function replication(status) {

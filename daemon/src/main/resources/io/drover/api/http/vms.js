@@ -1,6 +1,21 @@
 // The table of all VMs.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, duration, filter, hostLink, pager, size, stateOf, table, tellingOnce, vmLink, words } from "./format.js";
+import {
+  address,
+  badge,
+  counted,
+  duration,
+  filter,
+  hostLink,
+  pager,
+  size,
+  stateOf,
+  table,
+  tellingOnce,
+  vmLink,
+  windowsRoles,
+  words,
+} from "./format.js";
 import { load } from "./live.js";
 import { choice } from "./choosing.js";
 import { reasons } from "./overview.js";
@@ -33,7 +48,9 @@ const note = (vm, tell) => (vm.move ? `to ${vm.move.target}, ${vm.move.percent} 
 /** Says whether a VM that does not fail over automatically could be failed over to its replica. */
 export const manualFailover = (recovery) => (recovery && isPossible(recovery) ? "manually" : badge("no", "warn"));
 
-const failover = (vm) => vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm.replicaRecovery));
+/** A role's note says if Windows has no node for it. */
+const failover = (vm) =>
+  vm.windowsRole ? "by Windows" : vm.failover && (vm.failover.possible ? "to " + vm.failover.target : manualFailover(vm.replicaRecovery));
 
 export const replicationHealth = ({ health }) => badge(health, { ok: "good", failing: "bad" }[health] ?? "warn");
 
@@ -43,14 +60,15 @@ const replica = ({ replication }) => replication && html`<span>${replicationHeal
 
 export const vmSettings = () => load("GetConfig").answer?.vmSettings ?? [];
 
-const buttons = (hosts) => (vms) => [
-  actions.start(vms),
-  actions.restart(vms),
-  actions.stop(vms),
-  actions.migrate(vms, hosts),
-  actions.setVms(vms, vmSettings()),
-  actions.removeVms(vms),
-];
+/** Only Windows starts, stops and moves its roles. */
+const buttons = (hosts) => (vms) => {
+  const own = vms.filter((vm) => !vm.windowsRole);
+  return [
+    own.length ? [actions.start(own), actions.restart(own), actions.stop(own), actions.migrate(own, hosts)] : nothing,
+    actions.setVms(vms, vmSettings()),
+    actions.removeVms(vms),
+  ];
+};
 
 /** Draws a snapshot's VMs, with their notes as `tell` draws them, and without the column that is named. */
 export function vmTable({ status, targets }, place, tell, without) {
@@ -71,10 +89,21 @@ export function vmTable({ status, targets }, place, tell, without) {
   ];
 }
 
+function unmonitoredRoles({ status }) {
+  const roles = windowsRoles(status).filter(({ monitored, host }) => !monitored && host);
+  if (roles.length === 0) return nothing;
+  return html`
+    <div class="card"><div class="title">
+      <p>Windows fails over <a href="#hosts">${counted(roles.length, "role")}</a> that Drover does not monitor. This list has only monitored roles.</p>
+      <div class="buttons">${actions.monitorRoles(roles)}</div>
+    </div></div>`;
+}
+
 export const vms = (snapshot, place) => html`
   <div class="title">
     <h2>${counted(snapshot.matching, "VM")}</h2>
     <div class="buttons">${filter("Filter VMs", place)} ${actions.may("administrator") ? html`<a href="#discover">Add VMs</a>` : nothing}</div>
   </div>
+  ${unmonitoredRoles(snapshot)}
   <div class="card">${vmTable(snapshot, place, tellingOnce(reasons(snapshot)))}</div>
   ${pager(snapshot, place)}`;

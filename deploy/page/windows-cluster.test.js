@@ -1,0 +1,177 @@
+// Emulated Hyper-V hosts form a Windows failover cluster, and one of them dies: first one of three, then one of two. The tests run in order.
+import assert from "node:assert/strict";
+import { rmSync } from "node:fs";
+import { after, before, test } from "node:test";
+import {
+  CLUSTER,
+  button,
+  cleanUp,
+  complaints,
+  confirm,
+  drover,
+  inspect,
+  killNode,
+  killZooKeeper,
+  open,
+  openTab,
+  page,
+  screenshot,
+  shows,
+  startCluster,
+  eventually,
+} from "./driver.js";
+import { emulate } from "./estate.js";
+
+/** Each host's roles. Drover's name for Dev/Test differs from that in Hyper-V. */
+const ROLES = { hv1: ["DC01", "Files", "SQL01"], hv2: ["DC02", "ERP"], hv3: ["Dev/Test"] };
+
+/** How long Windows waits before it fails over the roles of a dead node. That is the time for reading the page. */
+const RESILIENCY_SECONDS = 45;
+
+const card = (node) => page.locator(`.host[data-node=${node}]`);
+const vmsOnCard = (node) => card(node).locator(".vm b").allInnerTexts();
+const showsRoles = (node, names) => eventually(async () => assert.deepEqual(await vmsOnCard(node), names));
+const buttons = () => page.locator("main button").allInnerTexts();
+
+async function assertNothingIsCalledUnprotected() {
+  assert.doesNotMatch(await page.locator("main").innerText(), /not highly available|without failover|cannot tolerate|unclustered/i);
+}
+
+/** Windows gets a witness, and Drover none. */
+async function startWindowsCluster(hosts) {
+  const pages = await startCluster(`--nodes=${hosts.length}`, "--hypervisor=hyperv-emulated", "--vms=0", "--windows-cluster");
+  await emulate("cluster", { resiliency: RESILIENCY_SECONDS });
+  for (const host of hosts) {
+    for (const vm of ROLES[host]) {
+      await emulate("vm/create", { vm, host, mib: 2048, folder: `C:\\ClusterStorage\\Volume1\\${vm.replace("/", "-")}` });
+      await emulate("cluster/role", { vm });
+    }
+  }
+  await page.goto(pages[0]);
+}
+
+async function cutPower() {
+  await killNode("node2");
+  killZooKeeper("node2");
+  await emulate("power-off", { host: "hv2" });
+}
+
+before(async () => {
+  await openTab();
+  await startWindowsCluster(["hv1", "hv2", "hv3"]);
+});
+
+after(cleanUp);
+
+test("a sound Windows cluster is green, and its roles are on their hosts before any is monitored", async () => {
+  await shows(".verdict.good #verdict", "No problems. 6 roles protected by Windows.");
+  await shows("#figures", "· 6 VMs running");
+  await showsRoles("node1", ROLES.hv1);
+  await showsRoles("node2", ROLES.hv2);
+  await shows("[data-node=node3] .role", "Dev_Test");
+  assert.equal(await page.locator(".host.good .role.good").count(), 6);
+  assert.equal(await page.locator(".host .empty").count(), 0);
+  await shows("[aria-label='Cluster Shared Volumes']", "online");
+  await assertNothingIsCalledUnprotected();
+  await inspect("windows-sound");
+  await screenshot("windows-cluster");
+});
+
+test("the other views and a drain's preview leave the roles to Windows", async () => {
+  await button("Drain node1").click();
+  await shows("dialog .preview", /moves its 3 roles\s*No other VM would be migrated/);
+  await inspect("windows-drain");
+  await button("Close").click();
+  for (const [view, text] of Object.entries({
+    VMs: "Windows fails over 6 roles",
+    Discover: "Windows fails it over",
+    Capacity: "No VM depends on",
+  })) {
+    await open(view);
+    await shows("main", text);
+    await assertNothingIsCalledUnprotected();
+    await inspect("windows-" + view.toLowerCase());
+  }
+});
+
+test("one button monitors all roles, and each is still shown once", async () => {
+  await open("Discover");
+  await button("Add ERP").click();
+  await confirm("Add");
+  await open("Hosts");
+  await open("node2");
+  await shows("[aria-labelledby=roles] tr", /ERP.*online.*yes/s);
+  assert.equal(await page.locator("[aria-labelledby=roles] tbody tr").count(), 2);
+  assert.equal(await page.locator("[aria-labelledby=guests]").count(), 0);
+  await inspect("windows-host");
+  await open("Hosts");
+  await button("Monitor 5 roles").click();
+  await confirm("Monitor");
+  await eventually(async () => assert.equal(await page.locator(".role a").count(), 6));
+  await shows(".verdict.good #verdict", "No problems. 6 roles protected by Windows.");
+  await shows("#figures", "· 6 VMs running");
+  await showsRoles("node1", ROLES.hv1);
+});
+
+test("a monitored role has no button that starts, stops or moves it", async () => {
+  await open("VMs");
+  await shows("td[data-label='Fails over']", "by Windows");
+  await page.getByLabel("Select all").check();
+  await button("Change 6 VMs").waitFor();
+  assert.deepEqual(await buttons(), ["Change", "Remove"]);
+  await inspect("windows-monitored");
+  await open("SQL01");
+  await shows("dl", /Fails over\s*by Windows/);
+  await button("Change SQL01").waitFor();
+  assert.deepEqual(await buttons(), ["Change", "Remove", "Download .rdp file"]);
+  await assertNothingIsCalledUnprotected();
+  await inspect("windows-role");
+});
+
+test("a failed role is a problem, and stays on its host", async () => {
+  await open("Hosts");
+  await emulate("cluster/role/fail", { vm: "Files" });
+  await shows("#problems li", /Files.* has failed.*Failover Cluster Manager/s);
+  await shows("[data-node=node1] .role.bad", /Files\s+failed/);
+  assert.equal(await page.locator("#problems li").count(), 1);
+  assert.equal(await page.locator(".unplaced").count(), 0);
+  await inspect("windows-failed-role");
+  await emulate("vm/state", { vm: "Files", to: "running" });
+  await shows("#verdict", "No problems");
+});
+
+test("a dead node is one problem, and its roles wait on it until Windows has restarted them", async () => {
+  await cutPower();
+  await shows("[data-node=node2] .role.warn", "awaiting failover");
+  await inspect("windows-waiting");
+  await shows("[aria-label=Failover]", /Windows restarted 2 roles; now running on node[13]: /);
+  await showsRoles("node2", []);
+  await shows("#figures", "· 6 VMs running");
+  await shows("#problems b", "node2 is down");
+  await shows(".host.bad[data-node=node2]", "down in Windows");
+  assert.equal(await page.locator(".role.good").count(), 6);
+  assert.equal(await page.locator("#problems li").count(), 1);
+  await assertNothingIsCalledUnprotected();
+  await inspect("windows-dead-node");
+});
+
+test("the survivor of two hosts has no coordinator, and still shows the dead node and the roles", async () => {
+  await page.goto("about:blank");
+  await drover("local", "down", "--yes");
+  rmSync(CLUSTER, { recursive: true, force: true });
+  await startWindowsCluster(["hv1", "hv2"]);
+  await shows(".verdict.good #verdict", "No problems. 5 roles protected by Windows.");
+  await inspect("windows-two-hosts");
+  await cutPower();
+  await shows("#verdict", "Drover has no coordinator. Windows still fails over its roles.");
+  await shows("[aria-label=Failover]", "Windows restarted 2 roles; now running on node1: DC02, ERP");
+  await showsRoles("node1", ["DC01", "DC02", "ERP", "Files", "SQL01"]);
+  await showsRoles("node2", []);
+  await shows(".host.bad[data-node=node2]", "down in Windows");
+  await shows("#problems b", "node2 is");
+  assert.deepEqual(await buttons(), ["Dismiss"]);
+  await assertNothingIsCalledUnprotected();
+  await inspect("windows-survivor");
+});
+
+test("the web UI has no error", () => assert.deepEqual(complaints, []));
