@@ -26,3 +26,10 @@ start_host() { # NODE
     DROVER_LOG_FILE=$cluster/$1.log setsid --fork sh -c "$script" sh "$drover" "$cluster/$1" \
         </dev/null >>"$cluster/$1.log" 2>&1
 }
+
+# Gives a node a new boot ID, although the kernel that it shares with the others runs on.
+forget_boot() { # NODE
+    local memory
+    memory=$(sed -n "s/^the guard's page is in //p" "$cluster/$1/guard/deadlines")
+    rm -f "${memory:-$cluster/$1/guard}/boot-id"
+}

@@ -182,7 +182,7 @@ needs_of() { # PART
             needs /usr/lib/wine/wine64 wine64
             needs pgrep procps
             ;;
-        quickstart-hyperv) ;;
+        quickstart-hyperv | quickstart-windows-cluster) ;;
         quickstart | quickstart-busy | endurance)
             needs_qemu
             needs_linux_guest

@@ -8,7 +8,7 @@ is_ci() { [[ ${CI:-} == true ]]; }
 # Prints what the full tier adds to the default tier, whose part is called "usual". One part a line.
 full_parts() {
     printf '%s\n' extended extended-slow search search-slow clusters samba samba-slow page situations replicas \
-        login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv
+        login scripts procedures-hosts procedures-vms quickstart quickstart-hyperv quickstart-windows-cluster
     upgrade_parts | sed -n '$p'
 }
 
@@ -232,6 +232,7 @@ run_part() { # PART
         wine) build && run_wine ;;
         quickstart) deploy/quickstart --check ;;
         quickstart-hyperv) deploy/quickstart --hyperv --check ;;
+        quickstart-windows-cluster) deploy/quickstart --windows-cluster --check ;;
         quickstart-busy) run_busy_quickstarts ;;
         endurance)
             run_classes LinuxGuestLabTest "$retry" -Ddrover.endurance=true -Ddrover.endurance.rounds="$(repeats 20)"

@@ -183,7 +183,7 @@ public final class EmulatedHosts implements AutoCloseable {
         return new VmTemplate(id, name, VM_MEMORY_MIB, 2, folder + "\\" + name, SWITCH, true);
     }
 
-    /** Makes all hosts a Windows cluster with a witness, and spreads so many running roles over them. */
+    /** Makes all hosts a Windows cluster with a witness, and spreads so many running roles over them, which fail back. */
     public void formWindowsCluster(int roles) {
         synchronized (lock) {
             site.hosts().forEach(site.cluster()::join);
@@ -192,7 +192,7 @@ public final class EmulatedHosts implements AutoCloseable {
                 EmulatedHost host = site.hosts().get(i % settings.hosts());
                 Vm vm = host.create(spec("role" + (i + 1), ClusterStorage.VOLUME));
                 host.startNow(vm);
-                site.cluster().addRole(vm.name(), host, vm, RolePolicy.USUAL);
+                site.cluster().addRole(vm.name(), host, vm, RolePolicy.FAILING_BACK);
             }
         }
     }

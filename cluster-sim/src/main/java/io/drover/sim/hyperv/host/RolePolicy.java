@@ -16,6 +16,9 @@ public record RolePolicy(
     /** That of a new role. */
     public static final RolePolicy USUAL = new RolePolicy(2000, List.of(), List.of(), List.of(), false);
 
+    /** That of a new role for which failback has been allowed. */
+    public static final RolePolicy FAILING_BACK = new RolePolicy(2000, List.of(), List.of(), List.of(), true);
+
     public RolePolicy {
         preferred =
                 preferred.stream().map(name -> name.toUpperCase(Locale.ROOT)).toList();
