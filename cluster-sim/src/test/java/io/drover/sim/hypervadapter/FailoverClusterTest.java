@@ -174,7 +174,8 @@ class FailoverClusterTest extends EstateFixture {
         cluster().setServiceStopped(hv1, false);
 
         management(site.one).obey(DRAIN);
-        assertThatThrownBy(() -> management(site.two).obey(DRAIN)).hasMessageContaining("degraded");
+        assertThatThrownBy(() -> management(site.two).obey(DRAIN))
+                .hasMessage("A clustered space is in a degraded condition. (MSCluster_Node.Pause)");
         assertThat(poll().stateOf("hv2")).isEqualTo(WindowsNodeState.UP);
     }
 

@@ -288,8 +288,18 @@ public final class FailoverCluster {
         try {
             return calls.callOrThrow(invocation);
         } catch (CimException e) {
-            throw ErrorCodes.exception(invocation + " failed", e);
+            throw refusal(invocation, e);
         }
+    }
+
+    /** Puts Windows' own reason first, because a status shows only the beginning of a long message. */
+    private static HypervisorException refusal(CimInvocation invocation, CimException fault) {
+        HypervisorException failure = ErrorCodes.exception(invocation + " failed", fault);
+        long code = fault.wmiCode().orElse(0);
+        String call = invocation + (code == 0 ? "" : ", WMI code 0x" + Long.toHexString(code));
+        return fault.evidence()
+                .map(why -> new HypervisorException(failure.kind(), why + " (" + call + ")", failure.remedy(), fault))
+                .orElse(failure);
     }
 
     private String self() {
