@@ -239,7 +239,7 @@ final class HistoryGenerator {
             moments.addAll(
                     hasUpdate && dice.chance(0.5)
                             ? List.of(update.ambush(trouble))
-                            : trouble.apply(dice.between(2 * SECOND, end / 2)));
+                            : trouble.apply(dice.between(2 * SECOND, dice.chance(0.5) ? 60 * SECOND : end / 2)));
         }
         return history(plan, FaultRates.FAIR, moments, end);
     }

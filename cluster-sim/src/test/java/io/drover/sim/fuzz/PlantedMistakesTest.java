@@ -62,14 +62,14 @@ class PlantedMistakesTest {
                         "ofFailback(), ",
                         "",
                         Profile.UPDATES,
-                        100),
+                        200),
                 mistake(
                         "no role needs to migrate back to an updated host",
                         AFTER_UPDATE,
                         "&& !roles.isEmpty()",
                         "&& false",
                         Profile.WINDOWS,
-                        100),
+                        300),
                 mistake(
                         "an updated host need not rejoin its Windows cluster",
                         AFTER_UPDATE,
