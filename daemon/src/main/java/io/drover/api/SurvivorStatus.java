@@ -1,9 +1,11 @@
 package io.drover.api;
 
+import io.drover.coordination.codec.Enums;
 import io.drover.engine.coordinator.failover.RoleNotes;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.event.Reason;
@@ -18,6 +20,7 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsState;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
+import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -96,7 +99,12 @@ public final class SurvivorStatus {
         status.getNodesList().forEach(node -> nodes.put(node.getName(), node));
         seen.getNodesList().stream()
                 .filter(node -> node.getName().equals(own.node().value()) || isOut(node))
-                .forEach(node -> nodes.put(node.getName(), withStored(node, nodes.getOrDefault(node.getName(), node))));
+                .forEach(node ->
+                        nodes.put(node.getName(), withStored(node, nodes.getOrDefault(node.getName(), node), now)));
+        if (!out.isEmpty()) {
+            // It is from before their loss.
+            status.clearQuorum();
+        }
         status.clearNodes()
                 .addAllNodes(nodes.values())
                 .clearWindowsClusters()
@@ -110,10 +118,14 @@ public final class SurvivorStatus {
                 && WindowsState.parse(state, WindowsNodeState.UNKNOWN).isOut();
     }
 
-    /** The records of VMs and voters are not kept here. */
-    private static NodeStatus withStored(NodeStatus node, NodeStatus stored) {
-        return node.toBuilder()
-                .clearVms()
+    /** The records of VMs and voters are not kept here. This node has lost its lease with the quorum, and is not joining. */
+    private NodeStatus withStored(NodeStatus node, NodeStatus stored, Instant now) {
+        NodeStatus.Builder shown = node.toBuilder();
+        records.stream()
+                .filter(record -> record.id().value().equals(node.getName()))
+                .filter(unused -> node.getState() == NodeState.NODE_STATE_JOINING)
+                .forEach(record -> shown.setState(Enums.NODE_STATE.toProto(NodeStates.inContact(record, now))));
+        return shown.clearVms()
                 .addAllVms(stored.getVmsList())
                 .clearOtherVms()
                 .setVoter(stored.getVoter())

@@ -34,6 +34,7 @@ class SurvivorStatusTest {
 
     private GetStatusResponse.Builder status() {
         GetStatusResponse.Builder status = GetStatusResponse.newBuilder();
+        status.getQuorumBuilder().setAlive(2);
         FaultMessages.setProblems(status, List.of(FaultCatalog.cutOff(new NodeId("hv1"))));
         survivor.observe(windows.cluster.host("hv1").report(), windows.cluster.now());
         survivor.addTo(status, windows.cluster.host("hv1").report(), windows.cluster.now());
@@ -56,6 +57,7 @@ class SurvivorStatusTest {
                 .map(node -> node.getWindows().getStateInCluster())
                 .containsExactly("up", "down");
         assertThat(status.getNodes(0).getWindows().getRolesList()).containsExactly("r1", "r2");
+        assertThat(status.hasQuorum()).isFalse();
         assertThat(events).map(Reason::kind).containsExactly(EventKind.VM_LOST_ITS_HOST, EventKind.VM_WORKS_AGAIN);
     }
 

@@ -60,7 +60,11 @@ final class OperationResults {
             return operation.ended(
                     OperationState.CANCELLED, now, cancelled.get(0).message());
         }
-        return operation.ended(OperationState.COMPLETED, now, success(operation, done));
+        boolean hadOnlyRoles = operation.steps().isEmpty() && windows instanceof WindowsDrains.Progress.Emptied;
+        return operation.ended(
+                OperationState.COMPLETED,
+                now,
+                hadOnlyRoles ? "its Windows cluster has no role left on it" : success(operation, done));
     }
 
     private static String failure(

@@ -47,8 +47,11 @@ public final class WindowsDrains {
 
     /** How far the Windows cluster is with its part of an operation. */
     sealed interface Progress {
-        /** It has nothing to do, or has done it. */
+        /** It has nothing to do, or has resumed the node. */
         record Done() implements Progress {}
+
+        /** It has no role left on the node, and gives it none. */
+        record Emptied() implements Progress {}
 
         /**
          * It is at work, or is asked again.
@@ -165,7 +168,7 @@ public final class WindowsDrains {
         WindowsCluster cluster = windows.cluster();
         boolean isDone = operation.emptiesNode() ? cluster.isEmptied() : !isPaused || !isInService(node, view);
         if (isDone) {
-            return new Progress.Done();
+            return operation.emptiesNode() ? new Progress.Emptied() : new Progress.Done();
         } else if (!cluster.trouble().isEmpty()) {
             return silent(view, operation, cluster.trouble());
         }
