@@ -81,6 +81,7 @@ final class Headline {
         List<String> vms = group.vms();
         cause.put("title", FaultTitles.of(group))
                 .put("isCritical", group.isCritical())
+                .put("isPlanned", group.all().allMatch(Fault::isPlanned))
                 .put("kind", lead.kind().label())
                 .put("cause", lead.cause().label())
                 .put("remedy", lead.remedy().label())
