@@ -92,8 +92,19 @@ final class PlannedFaults {
         return fault.cause() == Cause.DEPENDENCY
                 || fault.cause() == Cause.NO_SLOT
                 || Resumes.after(view, host.id(), turn.drain())
-                        .filter(resume -> view.now().isBefore(resume.createdAt().plus(START)))
+                        .filter(resume -> isRecent(resume.createdAt()) || isRetried(new VmId(fault.subject())))
                         .isPresent();
+    }
+
+    /** Once its restarts are used up, the update fails, and that one message names the VM. */
+    private boolean isRetried(VmId name) {
+        return view.vm(name).stream()
+                .flatMap(vm -> vm.failures().stream())
+                .anyMatch(failure -> failure.isOwn() && failure.node().equals(host.id()) && isRecent(failure.at()));
+    }
+
+    private boolean isRecent(Instant start) {
+        return view.now().isBefore(start.plus(START));
     }
 
     /** The last report of a host that is away may be lost, so the other side's word counts too. */

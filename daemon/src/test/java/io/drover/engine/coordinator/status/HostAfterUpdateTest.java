@@ -13,11 +13,15 @@ import io.drover.engine.coordinator.view.MaintenanceState;
 import io.drover.engine.coordinator.view.WindowsHost;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.VmId;
 import io.drover.model.maintenance.Immovable;
 import io.drover.model.maintenance.Maintenance;
 import io.drover.model.maintenance.Shortfall;
 import io.drover.model.operation.OperationState;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.model.settings.FailbackMode;
+import io.drover.model.vm.VmFailure;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsNodeState;
 import java.time.Duration;
@@ -111,6 +115,25 @@ class HostAfterUpdateTest {
         assertThat(shortfallAfter(60)).contains(Shortfall.notYet("VM web has not run for 5m yet"));
         cluster.begin(Requests.stop("web"));
         assertThat(shortfallAfter(2)).isEmpty();
+    }
+
+    @Test
+    void aSlowStartIsNoNewsOfItsOwnWhileTheHostStillRetriesIt() {
+        cluster.ask(Requests.set("web", "possibleOwners", "hv1"));
+        drainAndUpdate(Immovable.SHUT_DOWN);
+        resume();
+        for (int i = 0; i < 15; i++) {
+            cluster.ticks(10);
+            store(UnaryOperator.identity());
+        }
+        VmId web = new VmId("web");
+        List<Fault> slow = List.of(FaultCatalog.vmStuckInStart(web, "").affecting(List.of(HV1), List.of()));
+        assertThat(PlannedFaults.marked(slow, cluster.view())).noneMatch(Fault::isPlanned);
+
+        ClusterView view = cluster.view();
+        cluster.put(view.vm(web).orElseThrow().withFailure(new VmFailure(view.now(), HV1, "no worker process")));
+
+        assertThat(PlannedFaults.marked(slow, cluster.view())).allMatch(Fault::isPlanned);
     }
 
     @Test
