@@ -101,7 +101,9 @@ public final class SavedGuests {
             boolean isOutdated = guest.savedAfter != host.world.storage().openings(vm);
             Optional<HypervisorException> failed =
                     host.execute(guest.spec, guest, GuestEvent.RESTORED, calls.isLate(decidedAt));
-            if (failed.isEmpty() && isOutdated) {
+            if (failed.filter(why -> why.kind() == Kind.FAILED).isPresent()) {
+                host.world.faults().noteFailure(vm, host.kernel.now());
+            } else if (failed.isEmpty() && isOutdated) {
                 host.world.truth().goesOnFromOldMemory(vm, host.self);
             }
             return failed;
