@@ -87,6 +87,9 @@ final class Refusals {
                 add(1, "nodes", "a node that left before the beginning was never there in the laboratory; " + VIRTUAL);
             }
         }
+        if (scenario.plan().windows().isPresent()) {
+            add(1, "windowsCluster", "the laboratory forms none; " + VIRTUAL);
+        }
         if (!scenario.plan().settings().failover().armed()) {
             add(1, "settings", "armed: false (expected: 'disarm' in the timeline)");
         }

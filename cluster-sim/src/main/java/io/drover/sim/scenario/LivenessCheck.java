@@ -1,7 +1,5 @@
 package io.drover.sim.scenario;
 
-import io.drover.model.windows.WindowsNodeState;
-import io.drover.sim.world.SimWindowsCluster;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordKind;
 import io.drover.engine.coordinator.status.VmStates;
@@ -23,11 +21,13 @@ import io.drover.model.vm.StartAction;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
+import io.drover.model.windows.WindowsNodeState;
 import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Machine;
+import io.drover.sim.world.SimWindowsCluster;
 import io.drover.sim.world.StoreMembers;
 import java.util.List;
 import java.util.Optional;
@@ -69,10 +69,12 @@ public final class LivenessCheck {
             return Optional.of("the rolling update has not ended");
         }
         SimWindowsCluster windows = cluster.world().windows();
-for (NodeId node : windows.nodes()) {
- if (windows.state(node) != WindowsNodeState.UP) { return Optional.of(node + " is " + windows.state(node).text() + " in Windows"); }
-}
-List<VmSpec> missing = missing(cluster);
+        for (NodeId node : windows.nodes()) {
+            if (windows.state(node) != WindowsNodeState.UP) {
+                return Optional.of(node + " is " + windows.state(node).text() + " in Windows");
+            }
+        }
+        List<VmSpec> missing = missing(cluster);
         if (!missing.isEmpty()) {
             return Optional.of(missing.get(0).id() + " cannot be put into the cluster");
         }

@@ -153,7 +153,7 @@ public final class Play {
             VmId vm = new VmId(change.key().name());
             boolean isWanted = change.after() instanceof VmRecord record && record.desired() == DesiredState.RUNNING;
             // A role's record only follows what Windows does.
-ledger.wanted(vm, isWanted || cluster.world().windows().roles().contains(vm));
+            ledger.wanted(vm, isWanted || cluster.world().windows().roles().contains(vm));
         }
     }
 

@@ -52,11 +52,11 @@ final class AgentGuests implements Guests, GuestMoves {
     private static final long DISPATCH = 30_000L;
     private static final long EARLY_LOOK = 20_000_000L;
     private static final long LISTING_OF_HANDLES = 20_000_000L;
-    
-/** So long that a new agent reports before it knows its Windows cluster. */
-private static final long CLUSTER_QUERIES = 700_000_000L;
 
-private static final double CPU_LOAD = 0.1;
+    /** So long that a new agent reports before it knows its Windows cluster. */
+    private static final long CLUSTER_QUERIES = 700_000_000L;
+
+    private static final double CPU_LOAD = 0.1;
 
     private final SimCluster cluster;
     private final Machine machine;
@@ -331,10 +331,12 @@ private static final double CPU_LOAD = 0.1;
         @Override
         public CompletionStage<Optional<WindowsCluster>> windowsCluster() {
             SimWindowsCluster windows = cluster.world().windows();
-            if (!windows.contains(machine.id())) { return CompletableFuture.completedStage(Optional.empty()); }
-CompletableFuture<Optional<WindowsCluster>> found = new CompletableFuture<>();
-program.softly(CLUSTER_QUERIES, () -> found.complete(Optional.of(windows.seenBy(machine.id()))));
-return found;
+            if (!windows.contains(machine.id())) {
+                return CompletableFuture.completedStage(Optional.empty());
+            }
+            CompletableFuture<Optional<WindowsCluster>> found = new CompletableFuture<>();
+            program.softly(CLUSTER_QUERIES, () -> found.complete(Optional.of(windows.seenBy(machine.id()))));
+            return found;
         }
 
         @Override

@@ -110,7 +110,7 @@ class ScenariosTest {
     }
 
     @ParameterizedTest
-@CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
         windowsCluster: {}, registrations: false                                          | registrations: true
         timeline: [{at: 1s, storageRepair: {for: 1m}}]                                    | there is no Windows cluster
         windowsCluster: {nodes: [node1], roles: [{name: sql, owner: node2}]}              | there is no node 'node2'
@@ -119,12 +119,14 @@ class ScenariosTest {
         windowsCluster: {}, timeline: [{at: 1s, role: {vm: vm1, failed: true}}]           | there is no VM 'vm1'
         timeline: [{at: 1s, badPatch: {effect: slow}}]                                    | no-migration
         """)
-void aMistakeAboutAWindowsClusterIsExplained(String keys, String explanation) {
- String text = "{nodes: {count: 3}, vms: [{name: vm1}], " + keys + "}";
- Assertions.assertThatExceptionOfType(ConfigException.class).isThrownBy(() -> ScenarioReader.read(text, Path.of("wrong.yaml"))).satisfies(wrong -> assertThat(wrong.problems().toString()).contains(explanation));
-}
+    void aMistakeAboutAWindowsClusterIsExplained(String keys, String explanation) {
+        String text = "{nodes: {count: 3}, vms: [{name: vm1}], " + keys + "}";
+        Assertions.assertThatExceptionOfType(ConfigException.class)
+                .isThrownBy(() -> ScenarioReader.read(text, Path.of("wrong.yaml")))
+                .satisfies(wrong -> assertThat(wrong.problems().toString()).contains(explanation));
+    }
 
-@Test
+    @Test
     void namesAndWordsAreReadAsPeopleTypeThem() {
         Scenario scenario = ScenarioReader.read("""
                 nodes: {count: 3, memory: 64 G}
