@@ -74,7 +74,6 @@ test("a sound Windows cluster is green, and its roles are on their hosts before 
   await shows("[aria-label='Cluster Shared Volumes']", "online");
   await assertNothingIsCalledUnprotected();
   await inspect("windows-sound");
-  await screenshot("windows-cluster");
 });
 
 test("the other views and a drain's preview leave the roles to Windows", async () => {
@@ -144,11 +143,12 @@ test("a dead node is one problem, and its roles wait on it until Windows has res
   await cutPower();
   await shows("[data-node=node2] .role.warn", "awaiting failover");
   await inspect("windows-waiting");
-  await shows("[aria-label=Failover]", /Windows restarted 2 roles; now running on node[13]: /);
+  await shows("[aria-label=Failover]", /Windows restarted 2 roles.*Now running on node[13]: /s);
   await showsRoles("node2", []);
   await shows("#figures", "· 6 VMs running");
   await shows("#problems b", "node2 is down");
-  await shows(".host.bad[data-node=node2]", "down in Windows");
+  await shows(".host.bad[data-node=node2]", "down");
+  await shows("[aria-label=Nodes] li", /hv2.*down/s);
   assert.equal(await page.locator(".role.good").count(), 6);
   assert.equal(await page.locator("#problems li").count(), 1);
   await assertNothingIsCalledUnprotected();
@@ -162,16 +162,24 @@ test("the survivor of two hosts has no coordinator, and still shows the dead nod
   await startWindowsCluster(["hv1", "hv2"]);
   await shows(".verdict.good #verdict", "No problems. 5 roles protected by Windows.");
   await inspect("windows-two-hosts");
+  await screenshot("windows-cluster");
   await cutPower();
   await shows("#verdict", "Drover has no coordinator. Windows still fails over its roles.");
-  await shows("[aria-label=Failover]", "Windows restarted 2 roles; now running on node1: DC02, ERP");
+  await shows("[aria-label=Failover]", /Windows restarted 2 roles.*Now running on node1: DC02, ERP/s);
   await showsRoles("node1", ["DC01", "DC02", "ERP", "Files", "SQL01"]);
   await showsRoles("node2", []);
   await shows(".host.bad[data-node=node2]", "down in Windows");
   await shows("#problems b", "node2 is");
+  await shows(".host.good[data-node=node1] .badge", "up");
   assert.deepEqual(await buttons(), ["Dismiss"]);
   await assertNothingIsCalledUnprotected();
   await inspect("windows-survivor");
+});
+
+test("the survivor tells the incident", async () => {
+  await open("View incident");
+  await shows("[aria-labelledby=summary]", "ERP");
+  await inspect("windows-incident");
 });
 
 test("the web UI has no error", () => assert.deepEqual(complaints, []));

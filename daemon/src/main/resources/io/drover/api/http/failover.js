@@ -1,6 +1,6 @@
 // The failovers of the last day: the latest above everything else, and each among the operations.
 import { html, nothing } from "./lit-html.js";
-import { address, badge, counted, time } from "./format.js";
+import { address, badge, counted, sentence, time } from "./format.js";
 import { redraw } from "./live.js";
 
 const SEEN = "drover.seenFailover";
@@ -28,7 +28,7 @@ function lastInWindows({ news, newsDetails, windowsClusters }) {
   return newsDetails
     .map((details, index) => ({ ...details, text: news[index] }))
     .filter(({ kind, nodes }) => kind === "failover" && hosts.includes(nodes[0]))
-    .map(({ subject, nodes, vms, text }) => ({ node: nodes[0], at: subject.split("@").at(-1), down: vms.length, text }))
+    .map(({ subject, nodes, vms, text, cause }) => ({ node: nodes[0], at: subject.split("@").at(-1), down: vms.length, text, cause }))
     .sort((one, other) => Date.parse(other.at) - Date.parse(one.at))[0];
 }
 
@@ -38,13 +38,21 @@ function latest({ failovers: [own], status }) {
   return news && (!own || own.node === news.node || Date.parse(own.at) < Date.parse(news.at)) ? news : own;
 }
 
+/** The first clause of the news has the numbers, and the others have the names. */
+function newsText({ at, text, cause }) {
+  const [numbers, ...names] = text.split("; ");
+  const wait = cause === "windows_failover" ? " By default, Windows waits up to four minutes before it fails roles over." : "";
+  return html`<p><strong>Failover:</strong> ${numbers} (${time(at)}).
+    <span class="advice">${names.map(sentence).join(". ")}.${wait}</span></p>`;
+}
+
 export function banner(snapshot) {
   const last = latest(snapshot);
   const isTold = snapshot.causes.some((cause) => openFailover(snapshot, cause) === last);
   if (!last || isTold || localStorage.getItem(SEEN) === last.at) return nothing;
   return html`
     <section class="verdict failover ${last.down ? "bad" : "warn"}" aria-label="Failover">
-      ${last.text ? html`<p><strong>Failover on ${time(last.at)}:</strong> ${last.text}.</p>` : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`}
+      ${last.text ? newsText(last) : html`<p><strong>Failover:</strong> ${last.node} failed on ${time(last.at)}, and ${outcome(last)}.</p>`}
       <div class="buttons">${story(last)} <button @click=${() => dismiss(last)}>Dismiss</button></div>
     </section>`;
 }

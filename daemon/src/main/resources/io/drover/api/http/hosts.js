@@ -122,6 +122,9 @@ const nodeMood = (state) => (state === "up" ? "good" : state === "draining" ? "b
 const isUpdating = ({ causes }, host) =>
   causes.some(({ isPlanned, subject, nodes }) => isPlanned && (subject === host || nodes.includes(host)));
 
+/** Lets a path wrap after a backslash. */
+const breakable = (path) => path.split(/(?<=\\)/).map((part) => html`${part}<wbr>`);
+
 function windowsCluster(snapshot, cluster) {
   const { name, nodes, volumes } = cluster;
   const roles = windowsRoles({ windowsClusters: [cluster] });
@@ -134,7 +137,7 @@ function windowsCluster(snapshot, cluster) {
     <section class="card windows" aria-label="Windows cluster ${name}">
       <h2>Windows cluster ${name}</h2>
       <ul class="parts" aria-label="Nodes">${nodes.map(node)}</ul>
-      ${volumes.length ? html`<ul class="parts" aria-label="Cluster Shared Volumes">${volumes.map(({ name, state }) => html`<li><span>${name}</span> ${badge(state, VOLUME_MOODS[state] ?? "warn")}</li>`)}</ul>` : nothing}
+      ${volumes.length ? html`<ul class="parts" aria-label="Cluster Shared Volumes">${volumes.map(({ name, state }) => html`<li><span>${breakable(name)}</span> ${badge(state, VOLUME_MOODS[state] ?? "warn")}</li>`)}</ul>` : nothing}
       ${nodes.every(({ host }) => host) ? nothing : html`<p class="muted">Drover sees the roles of a node without an agent only if they are down.</p>`}
       <div class="buttons">${actions.monitorRoles(roles)}</div>
     </section>`;
@@ -153,7 +156,9 @@ export function states(snapshot, { name, state, health, faults, drainStatus, win
     faults.length ? ["hardware fault", "bad"] : health && health !== "Healthy" && [words(health), calm(mood(health))],
     drainStatus === "Failed" && ["drain failed", "warn"],
     [state, calm(mood(state))],
-    inWindows && inWindows !== "up" && [`${inWindows} in Windows`, calm(nodeMood(inWindows))],
+    inWindows &&
+      inWindows !== "up" &&
+      !(inWindows === "down" && state === "Down") && [`${inWindows} in Windows`, calm(nodeMood(inWindows))],
   ].filter(Boolean);
   return all.sort(([, one], [, other]) => worstFirst(one, other));
 }

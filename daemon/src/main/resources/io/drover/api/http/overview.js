@@ -126,7 +126,7 @@ function verdict(snapshot) {
     return [
       "bad",
       status.windowsClusters.length
-        ? "Drover has no coordinator. Windows still fails over its roles."
+        ? `Drover has no coordinator${status.vms.every((vm) => vm.windowsRole) ? "" : ", so it cannot fail over its own VMs"}. Windows still fails over its roles.`
         : "The cluster has no coordinator, so it cannot fail over or migrate VMs.",
     ];
   }
