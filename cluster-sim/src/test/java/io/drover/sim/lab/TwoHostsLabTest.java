@@ -69,7 +69,7 @@ class TwoHostsLabTest {
         Guests.assertCounting(lab, List.of("files", "fixed"));
         assertThat(Statuses.on(lab.awaitAllUp(), "node1")).containsExactly("files");
         assertThat(starts()).isPositive().isEqualTo(starts);
-        assertThat(lab.status().getNewsList()).anyMatch(news -> news.contains("2 done, 0 failed"));
+        assertThat(lab.status().getNewsList()).anyMatch(news -> news.contains("with 2 hosts updated"));
     }
 
     @Test
