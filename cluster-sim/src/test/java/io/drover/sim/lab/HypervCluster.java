@@ -232,6 +232,14 @@ final class HypervCluster implements AutoCloseable {
         startAgent(node);
     }
 
+    /** Reboots a node's host as Windows does, which runs the shutdown script and goes on whatever its result. */
+    void reboot(String node) throws IOException, InterruptedException {
+        var unused = drover("node", "leave", "--config", configOf(node).toString(), "--limit", "1m");
+        crash(node);
+        WorkedHosts.forgetBoot(dataFolder(node));
+        revive(node);
+    }
+
     /** Starts the agent of a node whose last one has ended. */
     void startAgent(String node) throws IOException {
         List<String> arguments = List.of(
