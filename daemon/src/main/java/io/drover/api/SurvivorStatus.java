@@ -13,6 +13,7 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.WindowsFaults;
 import io.drover.model.report.NodeReport;
 import io.drover.model.settings.ClusterSettings;
@@ -91,7 +92,9 @@ public final class SurvivorStatus {
                 .map(fault -> out.isEmpty() ? fault : WindowsFaults.withoutCoordinator(fault, out));
         FaultMessages.setProblems(
                 status,
-                Stream.concat(noCoordinator, FaultMessages.problems(seen).filter(isKnown))
+                Stream.concat(
+                                noCoordinator,
+                                FaultMessages.problems(seen).filter(isKnown).map(SurvivorStatus::withPossibleRemedy))
                         .toList());
         FaultMessages.setNews(status, FaultMessages.news(seen).filter(isKnown).toList());
 
@@ -110,6 +113,11 @@ public final class SurvivorStatus {
                 .clearWindowsClusters()
                 .addAllWindowsClusters(seen.getWindowsClustersList())
                 .setAt(seen.getAt());
+    }
+
+    /** Confirming a host dead takes a coordinator, and Windows does not wait for it. */
+    private static Fault withPossibleRemedy(Fault fault) {
+        return fault.kind() == FaultKind.NODE_DOWN ? fault.withRemedy(FaultRemedy.START_HOST) : fault;
     }
 
     private static boolean isOut(NodeStatus node) {

@@ -57,6 +57,7 @@ class SurvivorStatusTest {
                 .map(node -> node.getWindows().getStateInCluster())
                 .containsExactly("up", "down");
         assertThat(status.getNodes(0).getWindows().getRolesList()).containsExactly("r1", "r2");
+        assertThat(status.getToDoList()).noneMatch(advice -> advice.contains("confirm-dead"));
         assertThat(status.hasQuorum()).isFalse();
         assertThat(events).map(Reason::kind).containsExactly(EventKind.VM_LOST_ITS_HOST, EventKind.VM_WORKS_AGAIN);
     }

@@ -104,13 +104,12 @@ public final class HostAfterUpdate {
         boolean hasLeftOrGivenUp = vm.failed()
                 || (!(vm.phase() instanceof Phase.Stopped)
                         && !vm.phase().nodes().contains(host.id()));
-        Optional<VmFailure> failure = failureOnHost(vm).filter(unused -> hasLeftOrGivenUp);
-        if (failure.isPresent()) {
-            return Optional.of(Shortfall.failure(
-                    "VM " + vm.id() + " has failed on it: " + failure.get().reason()));
-        }
         VmStates.Condition condition = states.of(vm);
-        if (condition.state() != VmState.RUNNING) {
+        Optional<VmFailure> failure = failureOnHost(vm);
+        if (failure.isPresent() && (hasLeftOrGivenUp || condition.state() != VmState.RUNNING)) {
+            return Optional.of(new Shortfall(
+                    "VM " + vm.id() + " has failed on it: " + failure.get().reason(), hasLeftOrGivenUp));
+        } else if (condition.state() != VmState.RUNNING) {
             return Optional.of(Shortfall.notYet("VM " + vm.id() + " is " + Words.of(condition.state())
                     + (condition.message().isEmpty() ? "" : ": " + condition.message())));
         } else if (!Reports.isWorking(view, vm)) {
