@@ -504,8 +504,10 @@ public final class NodeCore {
     /** Returns the new guests that run, and that {@code placement.addNewVms} asks to add to the cluster. */
     public List<VmId> toBeAdded() {
         return core.settings.placement().addNewVms()
-                ? names(vm ->
-                        vm.isNewcomer() && !vm.mayBeRole(core) && vm.known.isAbsent() && vm.is(GuestState.RUNNING))
+                ? names(vm -> vm.isNewcomer()
+                        && !vm.mayBeRole(core.hasRegistrations)
+                        && vm.known.isAbsent()
+                        && vm.is(GuestState.RUNNING))
                 : List.of();
     }
 

@@ -101,7 +101,7 @@ final class OutsideActs {
 
     /** Tells of a VM that somebody has created or brought here, as soon as it is known not to be a role. */
     static void tellIfNew(CoreState core, TrackedVm vm) {
-        if (vm.isToBeAnnounced && !vm.mayBeRole(core)) {
+        if (vm.isToBeAnnounced && !vm.mayBeRole(core.hasRegistrations)) {
             vm.isToBeAnnounced = false;
             if (vm.isNewcomer()) {
                 core.tell(

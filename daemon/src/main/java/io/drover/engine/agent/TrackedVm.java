@@ -203,9 +203,9 @@ final class TrackedVm {
     }
 
     /** Returns whether a Windows failover cluster manages the guest, or may do so because no survey has described it yet. */
-    boolean mayBeRole(CoreState core) {
+    boolean mayBeRole(boolean hostHasRegistrations) {
         return definition == null
-                ? core.hasRegistrations
+                ? hostHasRegistrations
                 : definition.traits().mobilityLimits().contains(MobilityLimit.ROLE);
     }
 
