@@ -133,7 +133,9 @@ final class Unaided {
         Seating seating = new Seating(cluster);
         boolean canFailOver = vm.replica().isFailoverPending()
                 && !cluster.machine(vm.phase().node().orElseThrow()).isHalted();
-        if (vm.phase() instanceof Phase.Placed || canFailOver || seating.canStart(vm.id(), home)) {
+        if ((vm.phase() instanceof Phase.Placed && !isHeldByCrashedHost(vm))
+                || canFailOver
+                || seating.canStart(vm.id(), home)) {
             return Optional.empty();
         }
         List<SimHypervisor> roomy = seating.hostsWithRoom(vm.id())
@@ -147,6 +149,19 @@ final class Unaided {
                 roomy.stream().anyMatch(host -> host.definitions().hasCopy(vm.id()))
                         ? Excuse.HOST_HAS_A_COPY
                         : Excuse.NO_ROOM);
+    }
+
+    /** Such a host keeps the VM, because it is powered off only for one that could start elsewhere. */
+    private boolean isHeldByCrashedHost(VmRecord vm) {
+        return cluster.world()
+                .storage()
+                .fileServer()
+                .keptFor(vm.id(), cluster.world().kernel().now())
+                .filter(host ->
+                        vm.phase().nodes().contains(host) && cluster.fenceable().contains(host))
+                .map(cluster::machine)
+                .filter(host -> host.isHalted() && host.isPowered())
+                .isPresent();
     }
 
     /** Returns whether strict fencing leaves the handles on a VM's files to a person, or to the server's timeout. */
