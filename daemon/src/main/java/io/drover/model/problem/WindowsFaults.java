@@ -43,7 +43,7 @@ public final class WindowsFaults {
     /** Explains the lack of a coordinator by the nodes that their Windows cluster counts as out. */
     public static Fault withoutCoordinator(Fault known, List<NodeId> out) {
         String text = "there is no coordinator while " + Summaries.names(out) + (out.size() == 1 ? " is" : " are")
-                + " away: Windows still fails its roles over, but Drover cannot drain, evacuate or update a host";
+                + " away: Windows still fails its roles over, but Drover can start no failover, drain or update";
         return Fault.of(FaultKind.NO_COORDINATOR, known.subject(), text)
                 .because(Cause.NO_ZOOKEEPER)
                 .affecting(out, List.of());

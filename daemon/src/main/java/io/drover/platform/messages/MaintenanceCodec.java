@@ -69,7 +69,8 @@ public final class MaintenanceCodec {
                     .setNode(turn.node().value())
                     .setDrain(turn.drain().value())
                     .addAllVms(turn.vms().stream().map(VmId::value).toList())
-                    .addAllRoles(turn.roles());
+                    .addAllRoles(turn.roles())
+                    .addAllOtherBootIds(turn.otherBootIds());
             turn.reboot()
                     .ifPresent(reboot -> stored.setRebootOrderedAt(Times.toProto(reboot.at()))
                             .setBootId(reboot.bootId()));
@@ -106,7 +107,8 @@ public final class MaintenanceCodec {
                                 Times.fromProto(message.getRebootOrderedAt()), message.getBootId()))
                         : Optional.empty(),
                 message.getVmsList().stream().map(VmId::new).toList(),
-                message.getRolesList());
+                message.getRolesList(),
+                message.getOtherBootIdsList());
     }
 
     private static MaintenanceOrder fromProto(io.drover.proto.v1.MaintenanceOrder message) {

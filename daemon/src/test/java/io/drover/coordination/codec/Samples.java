@@ -370,7 +370,8 @@ final class Samples {
                                         new OperationId("3-1"),
                                         Optional.of(new HostTurn.OrderedReboot(AT, "b007")),
                                         List.of(new VmId("web")),
-                                        List.of("SQL role")))))
+                                        List.of("SQL role"),
+                                        List.of("b008")))))
                 .with(Map.of(
                         "maintenance.window",
                         "sat 02:00-06:00 UTC",

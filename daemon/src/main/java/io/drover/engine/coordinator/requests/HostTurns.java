@@ -109,17 +109,22 @@ public final class HostTurns {
         Stream<VmId> vms = view.vms().on(host.id()).stream()
                 .filter(vm -> !vm.spec().isWatched() && Reports.isWorking(view, vm))
                 .map(VmRecord::id);
-        Stream<String> roles = new WindowsHost(view, host)
-                .cluster().stream()
-                        .flatMap(cluster -> cluster.roles().stream())
-                        .filter(role -> role.state() == RoleState.ONLINE)
-                        .map(WindowsCluster.Role::group);
+        WindowsHost windows = new WindowsHost(view, host);
+        Stream<String> roles = windows.cluster().stream()
+                .flatMap(cluster -> cluster.roles().stream())
+                .filter(role -> role.state() == RoleState.ONLINE)
+                .map(WindowsCluster.Role::group);
         return new HostTurn(
                 host.id(),
                 drain.id(),
                 Optional.empty(),
                 merged(before.map(HostTurn::vms), vms),
-                merged(before.map(HostTurn::roles), roles));
+                merged(before.map(HostTurn::roles), roles),
+                before.map(HostTurn::otherBootIds)
+                        .orElseGet(() -> windows.others()
+                                .flatMap(other -> other.live().stream())
+                                .map(LiveNode::bootId)
+                                .toList()));
     }
 
     private static <T extends Comparable<T>> List<T> merged(Optional<List<T>> earlier, Stream<T> now) {

@@ -32,6 +32,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.WindowsCluster;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -129,12 +130,11 @@ public final class HostAfterUpdate {
     }
 
     private Optional<VmFailure> failureOnHost(VmRecord vm) {
-        return Optional.ofNullable(view.operations().get(turn.drain()))
-                .flatMap(drain -> vm.failures().stream()
-                        .filter(failure -> !failure.isFailover()
-                                && failure.node().equals(host.id())
-                                && failure.at().isAfter(drain.createdAt()))
-                        .reduce((earlier, later) -> later));
+        return drain().flatMap(drain -> vm.failures().stream()
+                .filter(failure -> !failure.isFailover()
+                        && failure.node().equals(host.id())
+                        && failure.at().isAfter(drain.createdAt()))
+                .reduce((earlier, later) -> later));
     }
 
     /** One VM that fails to move back is no fault of the host, if another has arrived. */
@@ -184,13 +184,25 @@ public final class HostAfterUpdate {
                         : Shortfall.notYet("the role " + role.name() + " is "
                                 + role.state().text()))
                 .min(Comparator.comparing(shortfall -> !shortfall.isFinal()));
+
         // Windows does not say that a failback has failed, so only the time limit ends this wait.
-        boolean isFailbackMissing = failback().isPresent()
-                && !roles.isEmpty()
-                && here.stream().noneMatch(role -> role.state() == RoleState.ONLINE);
+        boolean isFailbackMissing = failback().isPresent() && !roles.isEmpty() && !hasTakenAMigration(here);
         return notRunning.or(() -> isFailbackMissing
                 ? Optional.of(Shortfall.notYet("none of its roles has migrated back to it"))
                 : Optional.empty());
+    }
+
+    /** A role that has failed over to the host was started there, which a patch that breaks migrations allows. */
+    private boolean hasTakenAMigration(List<WindowsCluster.Role> here) {
+        Instant begun = drain().map(Operation::createdAt).orElse(Instant.MIN);
+        Set<String> restarted = windows.rolesLostSince(begun);
+        return !windows.hasUnseenRebootSince(begun, turn.otherBootIds())
+                && here.stream()
+                        .anyMatch(role -> role.state() == RoleState.ONLINE && !restarted.contains(role.group()));
+    }
+
+    private Optional<Operation> drain() {
+        return Optional.ofNullable(view.operations().get(turn.drain()));
     }
 
     private Optional<Operation> failback() {

@@ -132,6 +132,7 @@ class WindowsHealthTest {
                 new OperationId("op1"),
                 Optional.of(new HostTurn.OrderedReboot(cluster.now(), "")),
                 List.of(),
+                List.of(),
                 List.of())));
         windows.role("r2", "HV1", RoleState.ONLINE);
         windows.node("HV2", WindowsNodeState.JOINING);
