@@ -77,6 +77,9 @@ public record LeaseTerms(
     /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
     public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
 
+    /** What each highly available VM adds to the time to pause. */
+    private static final Duration PAUSE_PER_GUEST = Duration.ofMillis(50);
+
     /** The time that the first renewal after an outage may take, with a new connection. */
     private static final Duration RECONNECTING = Duration.ofMillis(250);
 
@@ -109,6 +112,11 @@ public record LeaseTerms(
     /** Returns how long after its last renewal a node begins to pause its VMs. */
     public Duration pausesAfter() {
         return duration.minus(pauseBefore);
+    }
+
+    /** Returns how long a host with this many highly available VMs has to pause them. */
+    public Duration timeToPause(int guests) {
+        return pauseBefore.plus(PAUSE_PER_GUEST.multipliedBy(guests));
     }
 
     /** Returns the longest outage that pauses no VM; zero if any may. */
