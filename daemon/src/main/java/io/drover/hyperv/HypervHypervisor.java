@@ -18,6 +18,7 @@ import io.drover.hyperv.guests.ExpectedRegistrations;
 import io.drover.hyperv.guests.Inventory;
 import io.drover.hyperv.guests.Registration;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPauses;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.guests.VmUse;
 import io.drover.hyperv.host.Capacity;
@@ -200,7 +201,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
                 calls, inventory, () -> new FailoverCluster(calls).roles().keySet());
         this.migration =
                 new HypervMigration(this, calls, registration, connections, definitions, capacity, migrationHost);
-        this.execution = new VmExecution(power, new DiskMerges(calls), migration);
+        this.execution = new VmExecution(power, new VmPauses(calls, inventory), new DiskMerges(calls), migration);
         this.failovers = new HypervFailovers(calls, registration, expected, migration, parts);
         this.management = new HypervManagement(
                 calls, inventory, connections, definitions, fileServers, failovers, parts, () -> last);
@@ -208,7 +209,7 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
         this.replicas = new HypervReplicas(calls, inventory, connections, parts);
         this.statuses =
                 new GuestStatuses(inventory, names, definitions, endings, migration, management, replicas, parts);
-        this.stops = new VmStops(calls, names, execution, endings);
+        this.stops = new VmStops(calls, names, execution, power, endings);
         this.checks = new StartChecks(definitions, diskReach, parts);
         this.starts = new VmStarts(calls, inventory, names, registration, expected, endings, capacity, power, checks);
     }
@@ -409,6 +410,11 @@ public final class HypervHypervisor implements Hypervisor, LocalVms {
     @Override
     public void turnOff(VmId vm, BooleanSupplier isWanted) {
         stops.turnOff(vm, isWanted);
+    }
+
+    @Override
+    public boolean turnOffIfRunning(VmId vm, BooleanSupplier isWanted) {
+        return stops.turnOffIfRunning(vm, isWanted);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.drover.hyperv;
 import io.drover.hyperv.calls.VmFailures;
 import io.drover.hyperv.guests.DiskMerges;
 import io.drover.hyperv.guests.SystemFacts;
+import io.drover.hyperv.guests.VmPauses;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.moves.HypervMigration;
 import io.drover.model.VmId;
@@ -14,22 +15,34 @@ import java.util.function.BooleanSupplier;
 /** Pauses, resumes, saves, restores and stops a VM, taking a migration under way into account. */
 final class VmExecution {
     private final VmPower power;
+    private final VmPauses pauses;
     private final DiskMerges merges;
     private final HypervMigration migration;
 
-    VmExecution(VmPower power, DiskMerges merges, HypervMigration migration) {
+    VmExecution(VmPower power, VmPauses pauses, DiskMerges merges, HypervMigration migration) {
+        this.pauses = pauses;
         this.merges = merges;
         this.power = power;
         this.migration = migration;
     }
 
+    /** Pauses a VM without reading it first. Returns false if that was not enough, and {@link #pause} is needed. */
+    boolean tryPause(VmId vm, String guid) {
+        return !migration.isUnderWay(vm) && pauses.tryPause(vm, guid, now -> isMoving(vm, now));
+    }
+
+    private boolean isMoving(VmId vm, SystemFacts now) {
+        return now.isMigrating() || migration.isMovingFiles(vm, now);
+    }
+
     /** Hyper-V cannot pause a VM during a move, so the move is cancelled first and the VM stays here. */
     void pause(VmId vm, SystemFacts now) {
-        if (now.isMigrating() || migration.isMovingFiles(vm, now)) {
+        if (isMoving(vm, now)) {
             migration.abandonSending(vm);
         }
-        if (now.state() != GuestState.PAUSED) {
-            power.letGo(vm, now.guid(), VmPower.PAUSE, GuestState.PAUSED);
+        if (now.state() != GuestState.PAUSED && !tryPause(vm, now.guid())) {
+            // Try again, this time finding out the reason for any refusal.
+            power.change(vm, now.guid(), VmPower.PAUSE, GuestState.PAUSED);
         }
     }
 
@@ -104,8 +117,7 @@ final class VmExecution {
 
     void turnOff(VmId vm, SystemFacts now, BooleanSupplier isWanted) {
         endStorageMove(vm, now);
-        if (isWanted.getAsBoolean()) {
-            power.letGo(vm, now.guid(), VmPower.TURN_OFF, GuestState.OFF);
+        if (power.turnOff(vm, now.guid(), isWanted)) {
             suspendMergesIfHeld(vm, now);
         }
     }

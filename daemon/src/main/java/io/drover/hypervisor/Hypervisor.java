@@ -8,6 +8,7 @@ import io.drover.model.report.DiskAccess;
 import io.drover.model.report.DiskUse;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.GuestControl;
+import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.SavedState.Saver;
@@ -20,6 +21,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -111,9 +113,32 @@ public interface Hypervisor extends AutoCloseable {
     /**
      * Turns the guest off, and returns once it is off. Does nothing if it is already off.
      *
-     * @param isWanted checked just before; if false, the guest is left as it is
+     * @param isWanted checked immediately before each request, after any wait; if false, the call returns and the guest
+     *     is left as it is
      */
     void turnOff(VmId vm, BooleanSupplier isWanted);
+
+    /**
+     * Reads the guest, and requests a turn-off once if it may be executing. That includes a guest that is still
+     * starting, pausing or resuming, but not one that is paused, saved, off or absent. Never waits for such a change to
+     * end, and need not wait for the turn-off: {@link #guests} shows its effect.
+     *
+     * @param isWanted checked after the read, immediately before the request
+     * @return whether a request was sent
+     * @throws HypervisorException if the guest cannot be read, or the request is refused or has no answer; the caller
+     *     may try again
+     */
+    default boolean turnOffIfRunning(VmId vm, BooleanSupplier isWanted) {
+        AtomicBoolean isSent = new AtomicBoolean();
+        if (guests().stream().anyMatch(guest -> guest.vm().equals(vm) && guest.state() == GuestState.RUNNING)) {
+            turnOff(vm, () -> {
+                boolean isStillWanted = isWanted.getAsBoolean();
+                isSent.compareAndSet(false, isStillWanted);
+                return isStillWanted;
+            });
+        }
+        return isSent.get();
+    }
 
     /**
      * Destroys the local incoming, arrived, departed or stopped copy of a guest. Its disks are untouched.

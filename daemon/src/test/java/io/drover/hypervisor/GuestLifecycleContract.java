@@ -105,6 +105,22 @@ public abstract class GuestLifecycleContract extends HypervisorFixture {
     }
 
     @Test
+    void onlyAGuestThatRunsIsTurnedOffIfRunningAndOnlyIfThatIsWanted() {
+        assertThat(host(A).turnOffIfRunning(VM, () -> true)).isFalse();
+        started();
+        assertThat(host(A).turnOffIfRunning(VM, () -> false)).isFalse();
+        host(A).control(VM, GuestControl.PAUSE);
+        assertThat(host(A).turnOffIfRunning(VM, () -> true)).isFalse();
+        assertThat(state(A)).contains(GuestState.PAUSED);
+
+        host(A).control(VM, GuestControl.RESUME);
+        assertThat(host(A).turnOffIfRunning(VM, () -> true)).isTrue();
+        awaitThat(
+                "that it is off", () -> state(A).filter(GuestState::isInMemory).isEmpty());
+        assertThat(host(A).turnOffIfRunning(VM, () -> true)).isFalse();
+    }
+
+    @Test
     void commandsForAGuestThatIsNotThereAreRefused() {
         assertRefused(Kind.NO_SUCH_GUEST, () -> host(A).control(VM, GuestControl.PAUSE));
         assertRefused(Kind.NO_SUCH_GUEST, () -> host(A).control(VM, GuestControl.RESUME));

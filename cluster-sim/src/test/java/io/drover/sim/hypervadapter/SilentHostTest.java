@@ -157,7 +157,7 @@ class SilentHostTest {
         site.hosts.misbehave("HV1", Misbehaviour.NAMESAKE_ANSWERS, true);
 
         notKnown(() -> host.stop(VM, Duration.ZERO));
-        notKnown(() -> host.control(VM, GuestControl.PAUSE));
+        notKnown(() -> host.turnOffIfRunning(VM, () -> true));
     }
 
     /** The list that comes with one call may be shorter than that of the host's systems. */

@@ -271,8 +271,18 @@ public final class Inventory {
     }
 
     /**
-     * Reads one VM's computer system by identifier, regardless of other VMs. Meant for callers waiting on a VM's state,
-     * which all do so at once when a lease expires.
+     * Lists what {@link #one} reads, for all VMs by identifier, in the cheapest way that the host has.
+     *
+     * @throws HypervisorException if the set of VMs cannot be determined
+     */
+    Map<String, SystemFacts> states() {
+        List<SystemFacts> found = new ArrayList<>();
+        computers().forEach(row -> addSystem(found, row));
+        return found.stream().collect(Collectors.toMap(SystemFacts::guid, each -> each, (first, second) -> second));
+    }
+
+    /**
+     * Reads one VM's computer system by identifier, regardless of other VMs.
      *
      * @return empty if the host lists itself but not this VM
      * @throws HypervisorException if the VM's presence cannot be determined

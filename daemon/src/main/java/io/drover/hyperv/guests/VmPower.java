@@ -32,10 +32,12 @@ public final class VmPower {
     public static final int PAUSE = 9;
 
     private static final Logger LOG = LoggerFactory.getLogger(VmPower.class);
-    private static final Duration CHANGE = Duration.ofSeconds(60);
 
-    /** How long a pause or a turn-off may take before it is requested again. */
-    private static final Duration PROMPT = Duration.ofSeconds(3);
+    /** How long a VM may stay between two states. */
+    static final Duration CHANGE = Duration.ofSeconds(60);
+
+    /** How long a pause or a turn-off may show no effect before it is requested again. */
+    static final Duration PROMPT = Duration.ofSeconds(3);
 
     private static final long SOON_NANOS = Duration.ofMillis(40).toNanos();
 
@@ -56,30 +58,59 @@ public final class VmPower {
     }
 
     /**
-     * Pauses or turns off a VM like {@link #change}, but with as few calls as possible, because this happens to all the
-     * host's VMs at once when a lease expires. It never waits for a listing, which one hung VM can block.
+     * Turns a VM off, and waits until it is. It needs no listing, which one hung VM can block.
+     *
+     * @param isWanted checked immediately before each request
+     * @return false if the turn-off was withdrawn
      */
-    public void letGo(VmId vm, String guid, int requested, GuestState wanted) {
-        boolean isDone;
-        try {
-            isDone = isConfirmed(guid, wanted, calls.callOrThrow(stateChange(guid, requested)));
-        } catch (CimException e) {
-            isDone = e.isOutcomeUnknown() && isIn(awaited(vm, guid, wanted), wanted);
+    public boolean turnOff(VmId vm, String guid, BooleanSupplier isWanted) {
+        if (!isWanted.getAsBoolean()) {
+            return false;
         }
-        if (!isDone) {
-            // Try again, this time finding out the reason for any refusal.
-            change(vm, guid, requested, wanted);
+        if (isTurnedOffAtOnce(vm, guid) || isIn(settled(vm, guid), GuestState.OFF)) {
+            return true;
+        }
+        if (!isWanted.getAsBoolean()) {
+            return false;
+        }
+        // Try again, this time finding out the reason for any refusal.
+        changeSettled(vm, guid, TURN_OFF, GuestState.OFF, CHANGE, new JobPace());
+        return true;
+    }
+
+    /** Sends one request to turn a VM off, and does not wait for its effect. Throws unless the host accepts it. */
+    public void requestTurnOff(VmId vm, String guid) {
+        String what = "cannot turn VM '" + vm + "' off";
+        CimResult answer = calls.call(what, stateChange(guid, TURN_OFF));
+        if (!isAccepted(answer)) {
+            throw ErrorCodes.exception(what, answer);
         }
     }
 
-    /** Reads the VM, and goes by the request's job if that fails. */
-    private boolean isConfirmed(String guid, GuestState wanted, CimResult answer) {
-        boolean hasJob = answer.returnValue() == HostCalls.JOB_STARTED;
+    private boolean isTurnedOffAtOnce(VmId vm, String guid) {
+        CimResult answer;
         try {
-            return (hasJob || answer.returnValue() == HostCalls.DONE) && isSoonIn(guid, wanted);
+            answer = calls.callOrThrow(stateChange(guid, TURN_OFF));
+            if (!isAccepted(answer)) {
+                return false;
+            }
+        } catch (CimException e) {
+            return e.isOutcomeUnknown() && isIn(awaited(vm, guid, GuestState.OFF), GuestState.OFF);
+        }
+        return confirm(calls, answer, () -> isSoonOff(guid));
+    }
+
+    static boolean isAccepted(CimResult answer) {
+        return answer.returnValue() == HostCalls.JOB_STARTED || answer.returnValue() == HostCalls.DONE;
+    }
+
+    /** Returns whether a request has had its effect. Goes by its job if the VM cannot be read. */
+    static boolean confirm(HostCalls calls, CimResult answer, BooleanSupplier isSeen) {
+        try {
+            return isSeen.getAsBoolean();
         } catch (HypervisorException e) {
-            if (hasJob
-                    && calls.end("cannot confirm that a VM is " + wanted, answer, PROMPT)
+            if (answer.returnValue() == HostCalls.JOB_STARTED
+                    && calls.end("cannot confirm the state of a VM", answer, PROMPT)
                             .isKnown()) {
                 return true;
             }
@@ -87,10 +118,10 @@ public final class VmPower {
         }
     }
 
-    private boolean isSoonIn(String guid, GuestState wanted) {
+    private boolean isSoonOff(String guid) {
         long end = System.nanoTime() + PROMPT.toNanos();
         while (System.nanoTime() < end) {
-            if (isIn(inventory.one(guid), wanted)) {
+            if (isIn(inventory.one(guid), GuestState.OFF)) {
                 return true;
             }
             LockSupport.parkNanos(SOON_NANOS);
@@ -98,7 +129,7 @@ public final class VmPower {
         return false;
     }
 
-    private static CimInvocation stateChange(String guid, int requested) {
+    static CimInvocation stateChange(String guid, int requested) {
         return CimInvocation.of(HostCalls.vm(guid), "RequestStateChange")
                 .number("RequestedState", requested)
                 .build();
