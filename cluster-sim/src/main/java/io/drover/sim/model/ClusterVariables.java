@@ -53,6 +53,13 @@ final class ClusterVariables {
         ADOPT
     }
 
+    /** How far a process has come with turning a guest off for the lease. */
+    enum TurnOff {
+        NONE,
+        DECIDED,
+        SENT
+    }
+
     /** The source's session of a migration. */
     enum Source {
         NONE,
@@ -179,6 +186,17 @@ final class ClusterVariables {
     /** The guest has opened its disks again after its handles were closed. */
     final Flag reopened;
 
+    final EnumVariable<TurnOff> turnOff;
+
+    /** The memory that agent and guard share has a note of the turn-off. */
+    final Flag noted;
+
+    /** A turn-off was sent to a paused guest, or under a valid lease. */
+    final Flag needless;
+
+    /** The agent takes a guest that was turned off for one that a person has shut down. */
+    final Flag staysOff;
+
     final EnumVariable<Plan> plan;
     final EnumVariable<Source> source;
     final EnumVariable<Target> targetSide;
@@ -255,6 +273,11 @@ final class ClusterVariables {
         dropped = layout.flag("handles dropped", hasStorageLocks(), node, vm);
         orphaned = layout.flag("handles orphaned", has(Feature.UNGUARDED), node, vm);
         reopened = layout.flag("handles reopened", has(Feature.UNGUARDED), node, vm);
+        boolean turnsOff = has(Feature.LATE_TURN_OFF);
+        turnOff = layout.choice("turn-off", TurnOff.values(), turnsOff, node, vm);
+        noted = layout.flag("turn-off noted", turnsOff, node, vm);
+        needless = layout.flag("turn-off needless", turnsOff, node, vm);
+        staysOff = layout.flag("stays off", turnsOff, node, vm);
         plan = layout.choice("about to", Plan.values(), setting.has(Feature.SLOW_AGENT), node, vm);
         source = layout.choice("source session", Source.values(), canMigrate, vm);
         targetSide = layout.choice("target session", Target.values(), canMigrate, vm);

@@ -42,6 +42,8 @@ public enum Feature {
      * storage locks, which outlast a power failure and can be closed.
      */
     UNGUARDED,
+    /** Agent or guard turn a guest off that is slow to pause, and may hang for any time before and after the last check. */
+    LATE_TURN_OFF,
     /** A host without agent and guard may show no sign of life either, and still reach the file server. */
     HIDDEN_HOST,
     /** A host that nobody reaches is treated like one that answers. */

@@ -95,6 +95,18 @@ public final class ModelSettings {
                     Feature.SELF_RESUME,
                     Feature.AGENT_RESTART,
                     Feature.REBOOT),
+            // A turn-off that is overtaken by a pause, a new lease or a restart of the guest.
+            ModelSetting.of(
+                    "turn-off",
+                    1,
+                    1,
+                    1,
+                    1,
+                    1,
+                    Feature.REJOIN,
+                    Feature.FAILOVER,
+                    Feature.LATE_TURN_OFF,
+                    Feature.AGENT_RESTART),
             // Two coordinators with arbitrarily slow writes, and a fencing device.
             ModelSetting.of(
                     "device",

@@ -28,6 +28,9 @@ final class Protocol {
         if (setting.has(Feature.UNGUARDED)) {
             evidence.add();
         }
+        if (setting.has(Feature.LATE_TURN_OFF)) {
+            new TurnOffRules(cluster, commands).add();
+        }
         if (setting.has(Feature.MIGRATION)) {
             new MigrationRules(cluster, commands).add();
         }
@@ -74,7 +77,13 @@ final class Protocol {
                         s -> forAllExecuting(s, (n, v) -> !c.old.is(s, n, v))),
                 new StateInvariant(
                         "no harm: a running guest keeps its disks",
-                        s -> forAllExecuting(s, (n, v) -> !c.dropped.is(s, n, v) || isWoken(s, n, v))));
+                        s -> forAllExecuting(s, (n, v) -> !c.dropped.is(s, n, v) || isWoken(s, n, v))),
+                new StateInvariant(
+                        "no harm: no turn-off is sent to a paused guest or under a valid lease",
+                        s -> forAll((n, v) -> !c.needless.is(s, n, v))),
+                new StateInvariant(
+                        "no harm: a guest that was turned off for the lease starts again",
+                        s -> forAll((n, v) -> !c.staysOff.is(s, n, v))));
     }
 
     /** What still holds when a running host cannot be told from a dead one. */
@@ -93,9 +102,13 @@ final class Protocol {
     }
 
     private boolean forAllExecuting(State s, Claim claim) {
+        return forAll((n, v) -> !executes(s, n, v) || claim.holds(n, v));
+    }
+
+    private boolean forAll(Claim claim) {
         for (int n = 0; n < ClusterVariables.NODES; n++) {
             for (int v = 0; v < setting.vms(); v++) {
-                if (executes(s, n, v) && !claim.holds(n, v)) {
+                if (!claim.holds(n, v)) {
                     return false;
                 }
             }
