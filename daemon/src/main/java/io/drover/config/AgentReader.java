@@ -97,9 +97,10 @@ final class AgentReader {
         }
         Optional<NotificationConfig> notifications =
                 root.section("notifications").map(section -> new NotificationReader(folder).read(section));
+        boolean isHyperv = host.hypervisor instanceof HypervisorConfig.Hyperv;
         ClusterSettings initialSettings = root.section("initialSettings")
-                .map(AgentReader::initialSettings)
-                .orElse(ClusterSettings.DEFAULTS);
+                .map(section -> initialSettings(section, isHyperv))
+                .orElseGet(() -> ClusterSettings.initial(isHyperv, Map.of()));
         Optional<List<String>> leaseAddresses = leaseAddresses(grpc, tls);
         Optional<MaintenanceConfig> maintenance = root.section("maintenance").map(MaintenanceConfig::read);
         root.finish();
@@ -127,14 +128,14 @@ final class AgentReader {
                 maintenance);
     }
 
-    private static ClusterSettings initialSettings(Section section) {
+    private static ClusterSettings initialSettings(Section section, boolean isHyperv) {
         Map<String, String> texts = new TreeMap<>();
         for (SettingDefinition setting : ClusterSettings.SETTINGS.all()) {
             section.optional(setting.name(), ValueKind.of(setting)).ifPresent(text -> texts.put(setting.name(), text));
         }
         section.finish();
         try {
-            return ClusterSettings.DEFAULTS.with(texts).leaseKnown();
+            return ClusterSettings.initial(isHyperv, texts);
         } catch (IllegalArgumentException e) {
             section.reject(String.valueOf(e.getMessage()), "settings that fit each other");
             return ClusterSettings.DEFAULTS;

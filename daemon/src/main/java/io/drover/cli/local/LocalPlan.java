@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLFactory;
 import com.fasterxml.jackson.dataformat.yaml.YAMLGenerator;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.text.DurationText;
 import io.drover.tls.AuthorityNames;
 import io.drover.tls.TrialKeys;
 import java.io.IOException;
@@ -113,10 +114,14 @@ record LocalPlan(
         ObjectNode config = object();
         config.put("cluster", CLUSTER);
         config.put("node", node.name());
-        ClusterSettings.SETTINGS
-                .differences(ClusterSettings.DEFAULTS.with(settings), ClusterSettings.DEFAULTS)
-                .forEach((name, value) ->
-                        config.withObjectProperty("initialSettings").put(name, value));
+        // The witness knows no hypervisor, so every file has the terms that the hosts would choose.
+        ClusterSettings initial = ClusterSettings.initial(hyperv(), settings);
+        Map<String, String> texts = ClusterSettings.SETTINGS.differences(initial, ClusterSettings.DEFAULTS);
+        if (hyperv()) {
+            texts.put("lease.pauseBefore", DurationText.format(initial.lease().pauseBefore()));
+        }
+        texts.forEach(
+                (name, value) -> config.withObjectProperty("initialSettings").put(name, value));
         if (node.witness()) {
             config.put("role", "witness");
         }

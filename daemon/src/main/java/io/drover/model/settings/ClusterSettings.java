@@ -123,7 +123,7 @@ public record ClusterSettings(
     /** How long a guest that keeps using its disks may take to shut down. */
     public static final Duration LONGEST_SHUTDOWN = Duration.ofHours(1);
 
-    /** The settings of a new cluster. */
+    /** The defaults. A new cluster starts with these, as adapted by {@link #initial}. */
     public static final ClusterSettings DEFAULTS = ClusterSettingsBuilder.builder(UNSTORED)
             .lease(LeaseTerms.DEFAULTS)
             .failover(FailoverPolicy.DEFAULTS)
@@ -141,7 +141,13 @@ public record ClusterSettings(
      * @throws IllegalArgumentException if a name is unknown, or a value is wrong
      */
     public ClusterSettings with(Map<String, String> texts) {
-        ClusterSettings next = SETTINGS.with(this, SETTINGS.parse(texts));
+        Map<String, Object> values = SETTINGS.parse(texts);
+        // The lease follows from these two, and the present one may be too short for the new time to pause.
+        ClusterSettings before =
+                values.containsKey("lease.blip") && values.get("lease.pauseBefore") instanceof Duration time
+                        ? withLease(lease.withPauseBefore(time))
+                        : this;
+        ClusterSettings next = SETTINGS.with(before, values);
         // The past dates of a new window were not missed.
         return next.maintenance.window().equals(maintenance.window())
                 ? next
@@ -155,6 +161,20 @@ public record ClusterSettings(
     /** Returns the settings for when all nodes have used the current lease terms long enough. */
     public ClusterSettings leaseKnown() {
         return ClusterSettingsBuilder.builder(this).longestLease(lease).build();
+    }
+
+    /**
+     * Returns the settings of a new cluster. Whoever gives the length of the lease or the time to pause gets the same
+     * terms on every hypervisor.
+     *
+     * @param given by name
+     * @throws IllegalArgumentException if a value is invalid, or the values do not fit each other
+     */
+    public static ClusterSettings initial(boolean isHyperv, Map<String, String> given) {
+        boolean hasOwnTerms = LeaseTerms.SET_FOR_HYPERV.keySet().stream().anyMatch(given::containsKey);
+        return (isHyperv && !hasOwnTerms ? DEFAULTS.withLease(LeaseTerms.HYPERV) : DEFAULTS)
+                .with(given)
+                .leaseKnown();
     }
 
     public ClusterSettings withFailover(FailoverPolicy failover) {

@@ -10,9 +10,10 @@ import java.util.Objects;
  * How long a node may run without its voters, and how it self-fences. The same on all nodes.
  *
  * <p>Times count from the last renewal that a majority answered. At {@code duration - pauseBefore} the node pauses its
- * VMs, so that all are paused by {@code duration}. The rest of the cluster may take them over once {@code killTime} and
- * the margins have also passed. At {@code duration + keepPaused} a node that is still isolated turns off its paused
- * copies, freeing their storage for the new owners.
+ * VMs, and at {@code duration} it turns off those that still run. The rest of the cluster may take them over once {@code
+ * killTime} and the margins have also passed. At {@code duration + keepPaused} a node that is still isolated saves its
+ * paused VMs, freeing their storage for the new owners. A node with several VMs has a longer lease; see {@link
+ * #timeToPause}.
  */
 public record LeaseTerms(
         @Setting(
@@ -37,7 +38,8 @@ public record LeaseTerms(
                 byDefault = "1s",
                 least = "1ms",
                 most = "1h",
-                help = "how long before its lease expires a node begins to pause its VMs")
+                help = "how long a node has to pause its VMs before its lease expires, plus 50ms for each VM after"
+                        + " the first; a new Hyper-V cluster starts with 6s")
         Duration pauseBefore,
 
         @Setting(
@@ -69,19 +71,27 @@ public record LeaseTerms(
                 help = "maximum drift of a host's monotonic clock, in parts per million")
         int driftPpm) {
 
-    public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
-
-    /** The terms of a new cluster. */
-    public static final LeaseTerms DEFAULTS = SETTINGS.defaults();
-
-    /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
-    public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
-
-    /** What each highly available VM adds to the time to pause. */
+    /** Two calls to a host that serves one at a time: agent and watchdog process may both ask for the pause. */
     private static final Duration PAUSE_PER_GUEST = Duration.ofMillis(50);
+
+    private static final Duration WATCHDOG_DELAY = Duration.ofMillis(500);
 
     /** The time that the first renewal after an outage may take, with a new connection. */
     private static final Duration RECONNECTING = Duration.ofMillis(250);
+
+    public static final SettingTable<LeaseTerms> SETTINGS = new SettingTable<>(LeaseTerms.class, "lease.");
+
+    /** The terms of a new cluster, unless its hosts run Hyper-V. */
+    public static final LeaseTerms DEFAULTS = SETTINGS.defaults();
+
+    /** The terms of a new Hyper-V cluster. No time is published for a pause, and a guest's memory is worth the wait. */
+    public static final LeaseTerms HYPERV = DEFAULTS.withPauseBefore(Duration.ofSeconds(6));
+
+    /** The settings in which {@link #HYPERV} differs from the defaults, as text. */
+    public static final Map<String, String> SET_FOR_HYPERV = Map.copyOf(SETTINGS.differences(HYPERV, DEFAULTS));
+
+    /** The terms where none are stored: the defaults of versions 0.1 and 0.2, which their clusters keep. */
+    public static final LeaseTerms UNSTORED = DEFAULTS.withDuration(Duration.ofMillis(3500));
 
     /**
      * Checks that the values fit each other.
@@ -114,9 +124,23 @@ public record LeaseTerms(
         return duration.minus(pauseBefore);
     }
 
-    /** Returns how long a host with this many highly available VMs has to pause them. */
+    /**
+     * Returns how long a host has to pause its highly available VMs. It asks its voters for a lease that is longer by
+     * what this exceeds {@code pauseBefore}.
+     */
     public Duration timeToPause(int guests) {
-        return pauseBefore.plus(PAUSE_PER_GUEST.multipliedBy(guests));
+        return pauseBefore.plus(PAUSE_PER_GUEST.multipliedBy(Math.max(0, guests - 1)));
+    }
+
+    /** Returns how long after the agent the watchdog process begins to pause VMs. */
+    public Duration watchdogDelay() {
+        return TimeOrder.shorter(WATCHDOG_DELAY, pauseBefore.dividedBy(2));
+    }
+
+    /** Returns terms with this time to pause and the same {@link #blip}. */
+    public LeaseTerms withPauseBefore(Duration time) {
+        Duration length = TimeOrder.longer(pausesAfter().plus(time), shortest(renewEvery));
+        return new LeaseTerms(length, renewEvery, time, keepPaused, killTime, granularity, driftPpm);
     }
 
     /** Returns the longest outage that pauses no VM; zero if any may. */
@@ -125,7 +149,7 @@ public record LeaseTerms(
             byDefault = "10s",
             most = "50m",
             help = "the longest interruption of a network that pauses no VM; sets"
-                    + " lease.duration, and a failover takes about 3 s longer")
+                    + " lease.duration, and fencing takes lease.pauseBefore and about 2 s longer")
     public Duration blip() {
         return TimeOrder.longer(Duration.ZERO, pausesAfter().minus(aroundBlip()));
     }

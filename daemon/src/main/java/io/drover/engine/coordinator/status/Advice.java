@@ -27,6 +27,7 @@ public final class Advice {
         return Stream.of(
                         onWitness(view).filter(unused -> needsQuorum),
                         onLease(view.settings().lease()).filter(unused -> needsQuorum),
+                        onTimeToPause(view).filter(unused -> needsQuorum),
                         onRoles(view),
                         new Replications(view).advice(),
                         onFaults(view),
@@ -64,6 +65,23 @@ public final class Advice {
                 : Optional.of("a network interruption of more than " + DurationText.format(lease.blip())
                         + " can pause VMs; unless failover has to be this fast: drover config set lease.blip="
                         + DurationText.format(usual));
+    }
+
+    /** A cluster keeps the settings with which it was founded, and only a real host shows whether they suffice. */
+    private static Optional<String> onTimeToPause(ClusterView view) {
+        LeaseTerms lease = view.settings().lease();
+        Duration usual = LeaseTerms.HYPERV.pauseBefore();
+        boolean isHyperv = view.nodes().values().stream()
+                .flatMap(node -> node.report().stream())
+                .anyMatch(report -> report.abilities().hasRegistrations());
+        if (!isHyperv || lease.pauseBefore().compareTo(usual) >= 0) {
+            return Optional.empty();
+        }
+        return Optional.of("a host that needs more than " + DurationText.format(lease.pauseBefore())
+                + " to pause its VMs turns them off in a long network interruption; to allow "
+                + DurationText.format(usual) + ", which delays fencing by "
+                + DurationText.format(usual.minus(lease.pauseBefore())) + ": drover config set lease.pauseBefore="
+                + DurationText.format(usual) + " lease.blip=" + DurationText.format(lease.blip()));
     }
 
     private static Optional<String> onFaults(ClusterView view) {
