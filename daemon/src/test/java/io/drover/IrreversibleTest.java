@@ -17,7 +17,7 @@ import io.drover.model.event.Grounds;
 import io.drover.model.event.Reason;
 import io.drover.node.EmptyHost;
 import io.drover.node.TestLog;
-import io.drover.node.port.AsyncRestraint;
+import io.drover.node.port.ForcedStops;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Irreversible;
@@ -42,7 +42,7 @@ class IrreversibleTest {
     private static final List<Class<?>> PORTS = List.of(
             Guests.class,
             GuestMoves.Incoming.class,
-            AsyncRestraint.class,
+            ForcedStops.class,
             Management.class,
             Power.class,
             DiskFile.class,
@@ -57,7 +57,8 @@ class IrreversibleTest {
             "stop",
             "forget",
             "discard",
-            "kill",
+            "endProcess",
+            "turnOffIfRunning",
             "closeHandles",
             "removeRole",
             "switchOff",
@@ -89,8 +90,14 @@ class IrreversibleTest {
     void anActIsToldWithItsGroundsAlsoIfItFails() {
         TestLog log = new TestLog();
 
-        CompletionStage<Void> stop = new Irreversible(log)
-                .turnOff(new EmptyHost(0), new NodeId("hv1"), new VmId("web"), Permit.NOT_NEEDED, Grounds.LEASE_ENDED);
+        CompletionStage<Boolean> stop = new Irreversible(log)
+                .kill(
+                        new EmptyHost(0).forcedStops(),
+                        Optional.of(new NodeId("hv1")),
+                        new VmId("web"),
+                        Grounds.LEASE_ENDED,
+                        false,
+                        Permit.NOT_NEEDED);
 
         assertThat(stop).isCompletedExceptionally();
         assertThat(log.reasons())

@@ -5,6 +5,7 @@ import io.drover.model.vm.ProtectedGuests;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /**
  * Pauses and kills a host's guests when the agent fails to. Uses its own channel, so a hung agent cannot block it.
@@ -32,8 +33,16 @@ public interface Restraint extends AutoCloseable {
     /** Saves a paused guest, which frees its disks. One that cannot be saved stays as it is. */
     void save(VmId vm);
 
-    /** Forcibly kills a guest. Need not wait: {@link #guests} shows when it is gone. */
-    void kill(VmId vm);
+    /** Ends a guest's process without the hypervisor's help, and returns whether it has. Need not wait for its end. */
+    boolean endProcess(VmId vm);
+
+    /**
+     * Asks the hypervisor to turn off a guest whose process could not be ended, and returns whether it has sent the
+     * request. See {@link Hypervisor#turnOffIfRunning}.
+     *
+     * @param evenIfPaused otherwise the guest is read first, and left alone unless it runs
+     */
+    boolean turnOff(VmId vm, boolean evenIfPaused, BooleanSupplier isWanted);
 
     /** Closes connections and leaves the guests unchanged. */
     @Override

@@ -26,12 +26,10 @@ import io.drover.model.vm.VmSpec;
 import io.drover.node.guests.GuestKeeper;
 import io.drover.node.guests.KeeperPorts;
 import io.drover.node.lease.NodeLease;
-import io.drover.node.lease.TimedGuests;
 import io.drover.node.maintenance.HostTasks;
 import io.drover.node.move.MovePorts;
 import io.drover.node.move.Moves;
 import io.drover.node.move.StorageMoves;
-import io.drover.node.port.Guests;
 import io.drover.node.port.LocalServer;
 import io.drover.node.port.Loop;
 import io.drover.node.seat.CoordinatorSeat;
@@ -67,7 +65,6 @@ public final class Node {
     private final Loop loop;
     private final RecordStore store;
     private final LeaseParts lease;
-    private final Guests guests;
     private final RecordReader records;
     private final Joining joining;
     private final CoordinatorSeat seat;
@@ -109,7 +106,6 @@ public final class Node {
         this.loop = ports.loop();
         this.store = ports.coordination().records();
         this.lease = lease;
-        this.guests = new TimedGuests(ports.guests(), loop, lease.keeper());
         this.records = new RecordReader(loop, store, ports.log(), lease.keeper()::isUnattended);
         this.joining = new Joining(self, ports, records, this::begin, this::fenced, this::keptOut, fatal);
         this.seat = new CoordinatorSeat(
@@ -125,7 +121,7 @@ public final class Node {
                 self.id(),
                 loop,
                 store,
-                guests,
+                ports.guests(),
                 ports.moves(),
                 ports.streams(),
                 ports.log(),
@@ -144,7 +140,6 @@ public final class Node {
         this.handOver = new QuorumHandOver(loop, lease.keeper(), departure);
         this.shutdown = new ShutdownReadiness(leave, handOver, self.isWitness(), this::pollGuestsToMove);
         this.reporting = new Reporting(self, ports, lease, probes, seat, neighbours, moves, storageMoves, leave);
-        closedFor(lease.keeper()::tooSlowToStop);
         closedFor(lease.disk()::listTrouble);
     }
 
@@ -344,7 +339,7 @@ public final class Node {
         lease.keeper().votersAre(voters);
         lease.keeper().joined(incarnation);
         KeeperPorts with =
-                new KeeperPorts(self.id(), loop, store, guests, ports.moves(), ports.log(), ports.observer());
+                new KeeperPorts(self.id(), loop, store, ports.guests(), ports.moves(), ports.log(), ports.observer());
         keeper = new GuestKeeper(
                 with,
                 new NodeLease(lease.keeper(), incarnation, lease.disk()),

@@ -14,6 +14,7 @@ import io.drover.engine.migration.Refusal;
 import io.drover.fencing.redfish.RedfishDevice;
 import io.drover.health.HostAnswer;
 import io.drover.health.Probes;
+import io.drover.hypervisor.DiskRequests;
 import io.drover.hypervisor.FileMoveChecks;
 import io.drover.hypervisor.HostFacts;
 import io.drover.hypervisor.Hypervisor;
@@ -34,7 +35,11 @@ import io.drover.node.Identity;
 import io.drover.node.LeaseParts;
 import io.drover.node.Node;
 import io.drover.node.NodePorts;
+import io.drover.node.guard.GuardList;
+import io.drover.node.port.ForcedStops;
 import io.drover.node.port.NodeObserver;
+import io.drover.runtime.guard.PortRestraint;
+import io.drover.runtime.guard.ThreadedRestraint;
 import io.drover.runtime.host.HostGuests;
 import io.drover.runtime.host.HostMemory;
 import io.drover.runtime.host.HostPower;
@@ -125,7 +130,12 @@ final class AgentNode implements AutoCloseable, HostServer.Host, ReportServer.Re
                         .toList();
         MovePlace place = new MovePlace(coordination.records(), hypervisor, files, workers, this);
         this.targets = new TargetInquiries(place, channels);
-        HostGuests guests = new HostGuests(hypervisor, files, targets, workers, urgent, checks);
+        ForcedStops forcedStops = new ThreadedRestraint(
+                PortRestraint.ofAgent(hypervisor),
+                new GuardList(lease.disk()::protectedGuests),
+                new DiskRequests(hypervisor::localPath),
+                urgent);
+        HostGuests guests = new HostGuests(hypervisor, forcedStops, files, targets, workers, urgent, checks);
         this.node = new Node(
                 identity(config, folder.with(lease.keeper()), bootId),
                 new NodePorts(

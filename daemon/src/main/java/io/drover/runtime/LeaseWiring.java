@@ -1,9 +1,7 @@
 package io.drover.runtime;
 
-import com.sun.management.OperatingSystemMXBean;
 import io.drover.config.AgentConfig;
 import io.drover.config.HostPort;
-import io.drover.config.HypervisorConfig;
 import io.drover.config.OwnName;
 import io.drover.disk.BootMark;
 import io.drover.disk.DeadlineFile;
@@ -39,9 +37,7 @@ import io.drover.transport.Channels;
 import io.drover.transport.lease.LeaseClient;
 import io.drover.transport.lease.LeaseServer;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Optional;
@@ -53,8 +49,6 @@ import java.util.function.Supplier;
 
 /** Wires up a node's lease components on a host. */
 final class LeaseWiring {
-    private static final Duration LOAD_EVERY = Duration.ofSeconds(2);
-
     private LeaseWiring() {}
 
     /**
@@ -121,13 +115,6 @@ final class LeaseWiring {
             metrics.voterFrom(localVoter::granted, localVoter::refused);
             closing.add("lease", () -> page.setStopped(true));
             keeper.start(folder.home(config.advertisedGrpc().toString()));
-            if (config.hypervisor() instanceof HypervisorConfig.Hyperv) {
-                // Windows can take seconds to read its performance counters, so this has its own thread.
-                closing.add(
-                                "processor load",
-                                new EventLoop("drover-load", clock, time, time.sleep(), Thread.NORM_PRIORITY))
-                        .every(LOAD_EVERY, () -> noteProcessorLoad(keeper));
-            }
             CodeInMemory.ofLease();
             // After the first write of the deadlines, so that the guard does not end this agent for the silence of the
             // last.
@@ -140,14 +127,6 @@ final class LeaseWiring {
                     "the agent does not start",
                     "its voter state cannot be read or written in " + data + ": " + cause.getMessage(),
                     "repair the disk; a voter that has lost its state has to be removed and added again"));
-        }
-    }
-
-    /** That is the load of the management operating system, in which Hyper-V's services run at normal priority. */
-    private static void noteProcessorLoad(LeaseKeeper keeper) {
-        if (ManagementFactory.getOperatingSystemMXBean() instanceof OperatingSystemMXBean system) {
-            double load = system.getCpuLoad();
-            keeper.onReleaseEstimate(estimate -> estimate.processorLoadIs(load));
         }
     }
 

@@ -55,7 +55,8 @@ public abstract class RestraintContract {
                     .isFalse();
             assertThat(other.state().get()).contains(GuestState.RUNNING);
 
-            restraint.kill(LISTED);
+            assertThat(restraint.endProcess(LISTED) || restraint.turnOff(LISTED, true, () -> true))
+                    .isTrue();
             awaitThat("it is gone", () -> restraint.guests(listing(listed)).isEmpty());
             assertThat(other.state().get()).contains(GuestState.RUNNING);
         }

@@ -16,12 +16,14 @@ import io.drover.model.vm.SavedState.Saver;
 import io.drover.model.vm.ShutdownProgress;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
+import io.drover.node.port.ForcedStops;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Permit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -149,6 +151,26 @@ public class EmptyHost implements Guests, GuestMoves {
     @Override
     public CompletionStage<Void> turnOff(VmId vm, Permit permit) {
         return unexpected("turnOff");
+    }
+
+    @Override
+    public ForcedStops forcedStops() {
+        return new ForcedStops() {
+            @Override
+            public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+                return CompletableFuture.completedStage(Map.of());
+            }
+
+            @Override
+            public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+                return unexpected("endProcess");
+            }
+
+            @Override
+            public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
+                return unexpected("turnOff");
+            }
+        };
     }
 
     @Override

@@ -54,6 +54,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(noHarm);
         invariants.add(new CareIsKept(cluster, executions, judgements));
         invariants.add(new MemoryIsKept(cluster, executions, judgements));
+        invariants.add(new TurnOffsAreNeeded(cluster, judgements));
         invariants.add(new StorageCostsNoMemory(cluster, executions, judgements));
         invariants.add(new OthersAreFollowed(cluster, executions, judgements));
         invariants.add(new StopsAreNeeded(cluster, judgements));
@@ -188,6 +189,11 @@ public final class Checks implements Truth, Ensemble.Observer {
     @Override
     public void changes(Change change) {
         invariants.forEach(each -> each.changes(change));
+    }
+
+    @Override
+    public void turnsOffForLease(TurnOff request) {
+        invariants.forEach(each -> each.turnsOffForLease(request));
     }
 
     @Override

@@ -7,8 +7,12 @@ public enum Excuse {
     UNGUARDED("a guest outlasts its host's lease, because the watchdog process and the agent have both failed"),
     UNGUARDED_AND_UNREACHABLE(
             "such a guest's VM fails over: no node reaches the host, no device answers, and fencing is not strict"),
-    FOUND_ITSELF_SLOWER("a host has just measured that it needs longer to pause its guests"),
-    LEASE_SHORTENED("an operator has just shortened the lease, or forced the quorum"),
+    SECOND_PAUSE("a guest has begun to run after the lease ended, until it is noticed and its pause has had its time"),
+    LATE_TURN_OFF("a process or the hypervisor hangs between the last check and a turn-off"),
+    NO_TIME_TO_PAUSE(
+            "a guest is turned off that began to run, or had a working watchdog process, too late for a pause"),
+    PAUSE_NOT_SEEN("a paused guest is turned off, because its hypervisor has not listed it in time"),
+    QUORUM_FORCED("an operator has just forced the quorum, which ends the leases of the earlier voters"),
     LEASE_LENGTHENED("an outage begins before a longer lease has reached the hosts, and outlasts the old blip"),
     FENCED_ALIVE("an operator fences a living host, or the cluster one whose probe is critical"),
     CARE_JUST_LOWERED("a host cannot know yet that a VM's care was lowered, or that it was removed"),

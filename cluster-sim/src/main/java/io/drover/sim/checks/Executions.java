@@ -125,12 +125,17 @@ final class Executions extends Invariant {
                         .filter(record -> record.phase() instanceof Phase.Placed placed
                                 && placed.owner().equals(host))
                         .isPresent()
-                && cluster.agent(host)
-                        .filter(agent -> agent.isAtRest()
-                                && agent.store().canConnect()
-                                && agent.leaseState() == LeaseState.HELD
-                                && agent.machine().agent().isResponsive())
-                        .isPresent();
+                && isInTouch(host);
+    }
+
+    /** Returns whether a host's agent holds its lease, reads the records, and waits for no call. */
+    boolean isInTouch(NodeId host) {
+        return cluster.agent(host)
+                .filter(agent -> agent.isAtRest()
+                        && agent.store().canConnect()
+                        && agent.leaseState() == LeaseState.HELD
+                        && agent.machine().agent().isResponsive())
+                .isPresent();
     }
 
     /** Returns whether a VM is clustered, and its record relies on the lease of the host that runs it. */

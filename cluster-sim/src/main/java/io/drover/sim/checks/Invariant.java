@@ -57,6 +57,9 @@ abstract class Invariant {
     /** Called when a fencing device is told to power its host off. */
     void ordersPowerOff(NodeId host) {}
 
+    /** See {@link Truth#turnsOffForLease}. */
+    void turnsOffForLease(Truth.TurnOff request) {}
+
     /** See {@link Truth#cutsShutdown}. */
     void cutsShutdown(Truth.Work shutdown) {}
 

@@ -28,10 +28,10 @@ import java.util.Set;
  */
 final class MemoryIsKept extends Invariant {
     private static final Set<GuestEvent> BY_DROVER =
-            Set.of(GuestEvent.TURNED_OFF, GuestEvent.ENDED_BY_GUARD, GuestEvent.ENDED_WITH_LEASE, GuestEvent.FORGOTTEN);
+            Set.of(GuestEvent.TURNED_OFF, GuestEvent.ENDED_WITH_LEASE, GuestEvent.FORGOTTEN);
 
-    /** A turn-off that was decided while the guest still ran may take this long on a slow host. */
-    private static final long UNDER_WAY = 4_000_000_000L;
+    /** From the last listing to the end of the guest's process. */
+    private static final long TURNING_OFF = 1_000_000_000L;
 
     /** How long a request to stop can have effects. */
     private static final long AFTERMATH = 90_000_000_000L;
@@ -67,20 +67,25 @@ final class MemoryIsKept extends Invariant {
         }
         Halt halt = halts.get(vm);
         boolean isLost = (change.before() == GuestState.PAUSED || change.before() == GuestState.SAVED)
-                && BY_DROVER.contains(change.why())
-                && !change.isLate();
+                && BY_DROVER.contains(change.why());
         if (isLost
                 && halt != null
                 && halt.host.equals(change.host())
-                && now - halt.at > UNDER_WAY
                 && !(wanted.contains(halt) && change.why() == GuestEvent.ENDED_WITH_LEASE)
                 && owned.filter(record -> record.generation() == halt.generation
                                 && record.stopRequest().isEmpty())
                         .isPresent()
-                && !executions.wasAskedToStop(vm, AFTERMATH)) {
+                && !executions.wasAskedToStop(vm, AFTERMATH)
+                && !excuses(Excuse.LATE_TURN_OFF, change.isLate())
+                && !excuses(Excuse.PAUSE_NOT_SEEN, isUnseen(change))) {
             broken(vm + " was " + change.before() + " on " + change.host() + ", which still owns it, and "
                     + change.why());
         }
+    }
+
+    private boolean isUnseen(Truth.Change change) {
+        return change.why() == GuestEvent.ENDED_WITH_LEASE
+                && cluster.machine(change.host()).hypervisor().listings().wereMissingWithin(TURNING_OFF);
     }
 
     @Override

@@ -8,7 +8,6 @@ import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.LeaseTerms;
-import io.drover.node.guard.GuardPage;
 import io.drover.sim.shell.Namesakes;
 import io.drover.sim.shell.SimAgent;
 import io.drover.sim.shell.SimCluster;
@@ -79,7 +78,6 @@ final class NoHarm extends Invariant {
         /** Until when the calls that it made during that outage may take effect. */
         private long callsEndAt = -1;
 
-        private Duration timeToStop = Duration.ZERO;
         private final Map<Excuse, Long> excusedUntil = new EnumMap<>(Excuse.class);
     }
 
@@ -115,13 +113,6 @@ final class NoHarm extends Invariant {
         Set<NodeId> granting = granting();
         for (Machine machine : cluster.world().machines()) {
             Contact contact = of(machine.id());
-            Duration timeToStop =
-                    timeOf(machine.page().holding()).plus(timeOf(machine.page().killing()));
-            if (timeToStop.compareTo(contact.timeToStop) > 0) {
-                // It has to begin earlier, until its voters promise more.
-                contact.excusedUntil.put(Excuse.FOUND_ITSELF_SLOWER, now + AFTERMATH);
-            }
-            contact.timeToStop = timeToStop;
             // A history begins with running guests and no leases, which no real cluster does.
             contact.hasRenewed = contact.hasRenewed || cluster.isRenewing(machine.id());
             if (cluster.isRenewing(machine.id())) {
@@ -144,10 +135,6 @@ final class NoHarm extends Invariant {
     private boolean cannotReadLongerLease(SimAgent agent) {
         return agent.terms().duration().compareTo(terms.duration()) < 0
                 && !agent.store().canConnect();
-    }
-
-    private static Duration timeOf(Optional<GuardPage.Taken> measured) {
-        return measured.map(GuardPage.Taken::time).orElse(Duration.ZERO);
     }
 
     private void follow(Contact contact, Machine machine, boolean isInTouch, long now) {
@@ -248,8 +235,8 @@ final class NoHarm extends Invariant {
                 boolean isNewlyForced = settings.forcedQuorum().isPresent()
                         && !(change.before() instanceof ClusterSettings before
                                 && before.forcedQuorum().equals(settings.forcedQuorum()));
-                if (settings.lease().duration().compareTo(terms.duration()) < 0 || isNewlyForced) {
-                    contacts.values().forEach(contact -> contact.excusedUntil.put(Excuse.LEASE_SHORTENED, until));
+                if (isNewlyForced) {
+                    contacts.values().forEach(contact -> contact.excusedUntil.put(Excuse.QUORUM_FORCED, until));
                 }
                 if (settings.lease().duration().compareTo(terms.duration()) > 0) {
                     noteLengthening();
@@ -282,7 +269,9 @@ final class NoHarm extends Invariant {
 
     @Override
     void executes(VmId vm, NodeId host, boolean isExecuting, GuestEvent why, boolean isUnforeseen) {
-        if (isExecuting || isUnforeseen || !why.isBy(GuestEvent.Source.SELF_FENCING)) {
+        if (isExecuting
+                || !why.isBy(GuestEvent.Source.SELF_FENCING)
+                || excuses(Excuse.LATE_TURN_OFF, isUnforeseen && why == GuestEvent.ENDED_WITH_LEASE)) {
             return;
         }
         long now = cluster.world().kernel().now();

@@ -8,7 +8,7 @@ import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.GuestEvent;
 import java.util.Optional;
 
-/** An owner keeps its VM running, unless it was recently asked to stop it, the guest hangs and is to be reset, or its lease is about to expire. */
+/** An owner keeps its VM running, unless it was recently asked to stop it, or the guest hangs and is to be reset. */
 final class StoppedForAReason extends Invariant {
 
     /** A guest that has received a shutdown request still shuts down, even if it should now run again. */
@@ -29,17 +29,22 @@ final class StoppedForAReason extends Invariant {
                         && placed.owner().equals(host)
                         && record.stopRequest().isEmpty());
 
-        if (isExecuting || isUnforeseen || !(why.isBy(GuestEvent.Source.AGENT) || why == GuestEvent.ENDED_BY_GUARD)) {
+        if (isExecuting || !why.isBy(GuestEvent.Source.AGENT)) {
             return;
         }
         judges();
         if (owned.isPresent()
                 && !isAsked(vm, host)
-                // A guest that could not be paused may be turned off just after the lease is regained.
-                && cluster.machine(host).mayRunGuests()) {
+                && !isForLease(host, why)
+                && !excuses(Excuse.LATE_TURN_OFF, isUnforeseen)) {
             broken(vm + " on " + host + " " + why + ", and nobody wants that; "
                     + cluster.console().describe(host));
         }
+    }
+
+    /** The agent saves the guests that it has paused for the lease, and one of them may just have resumed. */
+    private boolean isForLease(NodeId host, GuestEvent why) {
+        return why == GuestEvent.SAVED && !cluster.machine(host).mayRunGuests();
     }
 
     /** A slow network can deliver a request after it was cancelled, and the owner cannot know that yet. */

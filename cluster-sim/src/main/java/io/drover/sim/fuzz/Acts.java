@@ -27,9 +27,6 @@ import java.util.function.Function;
 final class Acts {
     private static final int CLOCK_PPM = 490;
 
-    /** Leases assume that a host which has measured nothing slower turns all its guests off within lease.killTime. */
-    private static final long SUDDEN_TURN_OFF_MAX = 700 * MILLI;
-
     /** The troubles that an ambush may trigger. */
     private static final Trouble[] IN_WAIT = {
         Trouble.POWER,
@@ -83,7 +80,7 @@ final class Acts {
             case ONE_WAY -> oneWay(node, at);
             case STORE_LINK -> chance.pair(at, new Act.StoreLink(node, false), new Act.StoreLink(node, true));
             case HANG_CALL -> List.of(at(at, new Act.HangNextCall(node, Duration.ofNanos(chance.length()))));
-            case SLOW_TO_STOP -> List.of(at(at, slowToStop(node)));
+            case SLOW_TO_STOP -> List.of(at(at, slowToStop(node).toArray(Act[]::new)));
             case LISTING -> chance.pair(at, lists(node), new Act.ListGuests(node, GuestList.Extent.ALL));
             case GUARD -> List.of(at(at, new Act.LoseGuard(node, dice.chance(0.5))));
             case BOTH_PROCESSES -> new SilentHosts(chance).withoutProcesses(node, at);
@@ -315,13 +312,23 @@ final class Acts {
         return new Act.ListGuests(node, dice.chance(0.5) ? GuestList.Extent.SOME : GuestList.Extent.NONE);
     }
 
-    private Act slowToStop(NodeId node) {
-        boolean isSudden = surprises.chance(0.4);
-        return new Act.SlowToStop(
+    /** The longest pauses do not fit into the 6 s of a new Hyper-V cluster. */
+    private List<Act> slowToStop(NodeId node) {
+        long slowestPause = (surprises.chance(0.4) ? 7 : 3) * SECOND;
+        List<Act> all = new ArrayList<>();
+        all.add(new Act.SlowToStop(
                 node,
-                Duration.ofNanos(dice.between(50 * MILLI, 3 * SECOND)),
-                Duration.ofNanos(dice.between(200 * MILLI, isSudden ? SUDDEN_TURN_OFF_MAX : 3 * SECOND)),
-                isSudden);
+                Duration.ofNanos(dice.between(50 * MILLI, slowestPause)),
+                Duration.ofNanos(dice.between(200 * MILLI, 3 * SECOND)),
+                false));
+        if (surprises.chance(0.4)) {
+            all.add(new Act.QueueCalls(
+                    node, surprises.chance(0.5) ? 1 : 2, Duration.ofNanos(surprises.between(10 * MILLI, 60 * MILLI))));
+        }
+        if (surprises.chance(0.3)) {
+            all.add(new Act.HangGuardBeforeTurnOff(node, Duration.ofNanos(surprises.between(SECOND, 25 * SECOND))));
+        }
+        return all;
     }
 
     private List<Scenario.Moment> restartMany(long at) {

@@ -6,6 +6,7 @@ import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.settings.FailoverPolicyBuilder;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.Words;
 import io.drover.model.vm.MoveKind;
 import io.drover.model.vm.ProtectionLevel;
@@ -195,7 +196,7 @@ final class HistoryGenerator {
 
     private Scenario withReplicas(OptionalInt count, double newClusters) {
         Set<Trouble> on = switchedOn();
-        ClusterPlan varied = ReplicaClusters.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
+        ClusterPlan varied = ReplicaClusters.plan(dice.of("cluster"), count, settings(true), DRIFT_PPM);
         ClusterPlan plan = dice.of("new cluster").chance(newClusters) ? varied.asNewHypervCluster() : varied;
         plan.nodes().forEach(node -> nodes.add(node.id()));
         plan.vms().forEach(vm -> vms.add(vm.spec()));
@@ -245,7 +246,7 @@ final class HistoryGenerator {
     }
 
     private ClusterPlan windowsPlan(OptionalInt count) {
-        ClusterPlan plan = WindowsPlans.plan(dice.of("cluster"), count, settings(), DRIFT_PPM);
+        ClusterPlan plan = WindowsPlans.plan(dice.of("cluster"), count, settings(true), DRIFT_PPM);
         plan.nodes().forEach(node -> nodes.add(node.id()));
         plan.vms().forEach(vm -> vms.add(vm.spec()));
         plan.windows().orElseThrow().roles().forEach(role -> vms.add(VmSpec.of(role.id(), role.memory())));
@@ -418,7 +419,7 @@ final class HistoryGenerator {
         return new ClusterPlan(
                 all,
                 guests,
-                settings(),
+                settings(isLikeHyperv),
                 ClusterPlan.usualServers(count),
                 DRIFT_PPM,
                 isLikeHyperv,
@@ -439,7 +440,7 @@ final class HistoryGenerator {
         return profile == Profile.OUTSIDER || profile == Profile.IDENTITIES;
     }
 
-    private ClusterSettings settings() {
+    private ClusterSettings settings(boolean isLikeHyperv) {
         boolean isStrict = dice.chance(0.3);
         FailoverPolicy policy = FailoverPolicyBuilder.builder(FailoverPolicy.DEFAULTS)
                 .quarantineAfter(isStrict ? 3 : 0)
@@ -452,6 +453,9 @@ final class HistoryGenerator {
         boolean isPatient = dice.of("lease").chance(profile == Profile.HARM ? 0.7 : 0.2);
         ClusterSettings settings =
                 (isPatient ? ClusterSettings.DEFAULTS : ClusterSettings.UNSTORED).withFailover(policy);
+        if (isLikeHyperv && dice.of("time to pause").chance(isPatient ? 0.7 : 0.2)) {
+            settings = settings.withLease(settings.lease().withPauseBefore(LeaseTerms.HYPERV.pauseBefore()));
+        }
         if (profile == Profile.SHARES) {
             settings = settings.with(Map.of("health.storageWait", dice.between(5, 30) + "s"));
         }

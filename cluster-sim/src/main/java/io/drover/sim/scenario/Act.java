@@ -64,11 +64,17 @@ public sealed interface Act {
     record HangNextCall(NodeId node, Duration length) implements Act {}
 
     /**
-     * From now on a host takes this long to pause or turn off a guest, and longer for each further guest.
+     * A host takes so long to pause or turn off a guest.
      *
-     * @param isSudden false if the host has already measured this, as if it had always been this slow
+     * @param isSudden has no effect, because Drover is never told; older files have it
      */
     record SlowToStop(NodeId node, Duration pausing, Duration turningOff, boolean isSudden) implements Act {}
+
+    /** A hypervisor serves only so many calls at once, each in this time. With 0 calls, it has no queue. */
+    record QueueCalls(NodeId node, int callsAtOnce, Duration each) implements Act {}
+
+    /** A guard hangs between its next check of the lease and the turn-off. */
+    record HangGuardBeforeTurnOff(NodeId node, Duration length) implements Act {}
 
     /** Sets how many of its guests a host's hypervisor lists when asked for all. */
     record ListGuests(NodeId node, GuestList.Extent extent) implements Act {}

@@ -284,8 +284,13 @@ public final class Stage {
             ambushes.lay(ambush);
         } else if (act instanceof Act.HangNextCall hang) {
             machine(hang.node()).hypervisor().calls().hangNextCall(hang.length().toNanos());
-        } else if (act instanceof Act.SlowToStop slow && slow.isSudden()) {
-            hosts.suddenlySlowToStop(slow.node(), slow.pausing(), slow.turningOff());
+        } else if (act instanceof Act.QueueCalls queue) {
+            cluster.machine(queue.node())
+                    .hypervisor()
+                    .calls()
+                    .serves(queue.callsAtOnce(), queue.each().toNanos());
+        } else if (act instanceof Act.HangGuardBeforeTurnOff hang) {
+            cluster.machine(hang.node()).hangGuardBeforeTurnOff(hang.length().toNanos());
         } else if (act instanceof Act.SlowToStop slow) {
             hosts.slowToStop(slow.node(), slow.pausing(), slow.turningOff());
         } else if (act instanceof Act.ListGuests list) {

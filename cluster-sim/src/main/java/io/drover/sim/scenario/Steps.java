@@ -94,6 +94,12 @@ final class Steps {
         add("impostor", Act.Impostor.class, node, Field.required("answers", ValueKind.TRUTH));
         add("hangNextCall", Act.HangNextCall.class, node, Field.optional("for", ScenarioValues.MOMENT, FREEZE));
         add("slowToStop", Act.SlowToStop.class, node, time("pause"), time("turnOff"), Field.flag("sudden"));
+        add("queueCalls", Act.QueueCalls.class, node, Field.required("atOnce", ValueKind.integer(0, 64)), time("each"));
+        add(
+                "hangGuardBeforeTurnOff",
+                Act.HangGuardBeforeTurnOff.class,
+                node,
+                Field.optional("for", ScenarioValues.MOMENT, FREEZE));
         add(
                 "listGuests",
                 Act.ListGuests.class,

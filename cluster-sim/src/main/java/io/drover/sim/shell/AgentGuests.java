@@ -27,6 +27,7 @@ import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.node.port.ForcedStops;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
@@ -36,9 +37,11 @@ import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.Machine;
 import io.drover.sim.world.SimHypervisor;
+import io.drover.sim.world.SimRestraint;
 import io.drover.sim.world.SimWindowsCluster;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -177,7 +180,7 @@ final class AgentGuests implements Guests, GuestMoves {
     public CompletionStage<Void> control(VmId vm, GuestControl action, Permit permit) {
         hypervisor.replicas().noteCall(vm, "controls");
         return switch (action) {
-            case PAUSE -> call(permit, (at, done) -> hypervisor.pause(program, vm, done));
+            case PAUSE -> call(permit, (at, done) -> hypervisor.leaseStops().pause(program, vm, done));
             case RESUME -> call(permit, (at, done) -> hypervisor.resume(program, vm, at, done));
             case SAVE -> call(permit, (at, done) -> hypervisor.saved().save(program, vm, at, done));
             case RESTORE -> restore(vm, permit);
@@ -217,6 +220,33 @@ final class AgentGuests implements Guests, GuestMoves {
         hypervisor.replicas().noteCall(vm, "turns off");
         long decidedAt = cluster.world().kernel().now();
         return call(done -> hypervisor.stops().turnOff(program, vm, permit::holds, decidedAt, done));
+    }
+
+    @Override
+    public ForcedStops forcedStops() {
+        ForcedStops stops = new SimRestraint(machine, machine::call);
+        return cluster.defects().has(Defect.TURN_OFF_UNREAD) ? new Unread(stops) : stops;
+    }
+
+    /** Says that every guest runs. */
+    private record Unread(ForcedStops stops) implements ForcedStops {
+        @Override
+        public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+            return stops.guests().thenApply(found -> {
+                found.replaceAll((vm, runs) -> CompletableFuture.completedStage(true));
+                return found;
+            });
+        }
+
+        @Override
+        public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+            return stops.endProcess(vm, permit);
+        }
+
+        @Override
+        public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
+            return stops.turnOff(vm, evenIfPaused, permit);
+        }
     }
 
     @Override

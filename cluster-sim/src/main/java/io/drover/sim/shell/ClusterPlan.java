@@ -14,6 +14,7 @@ import io.drover.sim.world.SimShares;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -91,7 +92,7 @@ public record ClusterPlan(
     /** Returns the same nodes, VMs and rules on Hyper-V, with the settings and the functional level of a new cluster. */
     public ClusterPlan asNewHypervCluster() {
         return ClusterPlanBuilder.builder(this)
-                .settings(ClusterSettings.DEFAULTS
+                .settings(ClusterSettings.initial(true, Map.of())
                         .withFeatureLevel(FeatureLevel.NEWEST)
                         .withRules(settings.rules()))
                 .hasRegistrations(true)

@@ -42,8 +42,8 @@ public enum Defect {
     GUARD_LEFT_ALONE("freezes"),
     /** The list of guests for the guard to pause is written when a node joins and never extended. */
     GUARD_BY_AN_OLD_LIST("freezes"),
-    /** The lease ignores the time that a host needs to self-fence. */
-    SLOWER_THAN_MEASURED("releases"),
+    /** An agent turns guests off as it has last seen them, without reading them again. */
+    TURN_OFF_UNREAD("freezes"),
     /** A host that wakes up assumes that no time has passed. */
     CLOCK_STANDS_STILL_IN_SLEEP("freezes"),
     /** An unlisted guest counts as off, even if the hypervisor cannot list its guests. */

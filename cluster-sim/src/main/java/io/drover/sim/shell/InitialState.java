@@ -64,13 +64,13 @@ final class InitialState {
         for (Machine machine : world.machines()) {
             long now = machine.clock().read();
             long ends = now + cluster.terms().duration().toNanos();
-            long pause = cluster.terms().pauseBefore().toNanos();
+            long delay = cluster.terms().watchdogDelay().toNanos();
             machine.page()
                     .write(new Deadlines(
                             1,
-                            ends - pause / 2,
+                            ends - cluster.terms().pauseBefore().toNanos() + delay,
                             ends,
-                            ends + cluster.terms().keepPaused().toNanos() + pause));
+                            ends + cluster.terms().keepPaused().toNanos() + 2 * delay));
         }
     }
 

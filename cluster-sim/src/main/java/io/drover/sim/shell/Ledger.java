@@ -203,6 +203,11 @@ public final class Ledger implements Truth {
     }
 
     @Override
+    public void turnsOffForLease(TurnOff request) {
+        others.forEach(other -> other.turnsOffForLease(request));
+    }
+
+    @Override
     public void cutsShutdown(Work shutdown) {
         others.forEach(other -> other.cutsShutdown(shutdown));
     }

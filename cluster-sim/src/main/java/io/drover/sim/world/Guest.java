@@ -3,7 +3,9 @@ package io.drover.sim.world;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
+import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /** A guest on a simulated host. */
@@ -30,7 +32,7 @@ final class Guest {
     /** Whether the guest should run as soon as it arrives. */
     boolean isAwaited;
 
-    /** Whether the guest was shut down from inside. */
+    /** Whether the guest was shut down from inside, or looks so to its host. */
     boolean isShutDown;
 
     /** Whether its system hangs, and has stopped its heartbeat. */
@@ -56,6 +58,21 @@ final class Guest {
 
     /** Its shutdown, if that has outlasted the call that asked for it. */
     GuestStops.@Nullable Shutdown shutdown;
+
+    /** Who waits for its pause while it is in the state Pausing, in which it still runs; null in other states. */
+    @Nullable
+    List<SimHypervisor.Done> pausing;
+
+    /** How often it has entered that state. */
+    int pauses;
+
+    /** Whether its process has been told to end, and is still there. */
+    boolean isStopping;
+
+    /** When it last began to run, and when a pause was first requested after that, in virtual time. */
+    long runsSince;
+
+    OptionalLong pauseRequestedAt = OptionalLong.empty();
 
     /** Incremented on each change, so that pending actions can detect one. */
     int changes;

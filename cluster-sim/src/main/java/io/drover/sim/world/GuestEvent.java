@@ -34,7 +34,6 @@ public enum GuestEvent {
     PAUSED(Source.SELF_FENCING, "is paused"),
     PAUSED_BY_GUARD(Source.SELF_FENCING, "is paused by the guard"),
     SAVED_BY_GUARD(Source.SELF_FENCING, "is saved by the guard"),
-    ENDED_BY_GUARD(Source.SELF_FENCING, "is ended by the guard"),
     ENDED_WITH_LEASE(Source.SELF_FENCING, "is ended with its lease"),
 
     STARTS(Source.AGENT, "starts"),

@@ -81,6 +81,11 @@ public final class GuestFaults {
         return false;
     }
 
+    /** Returns whether further attempts are to fail on any host. */
+    public boolean mayFail(VmId vm, Act act) {
+        return rules.getOrDefault(new Key(vm, act), List.of()).stream().anyMatch(rule -> rule.left > 0);
+    }
+
     /** Removes all failures. */
     public void clear() {
         rules.clear();

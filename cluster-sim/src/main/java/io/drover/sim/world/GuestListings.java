@@ -8,9 +8,15 @@ import java.util.function.Supplier;
 
 /** Lists the guests of a simulated hypervisor, truthfully or only in part. */
 public final class GuestListings {
+    /** A turn-off waits no longer for a listing, with the default {@code lease.killTime}. */
+    private static final long LATE = 399_000_000L;
+
     private final SimHypervisor host;
     private final HypervisorCalls calls;
     private GuestList.Extent lists = GuestList.Extent.ALL;
+
+    /** Until when self-fencing was left without a listing in time, in virtual time. */
+    private long missingUntil = Long.MIN_VALUE / 2;
 
     GuestListings(SimHypervisor host, HypervisorCalls calls) {
         this.host = host;
@@ -29,12 +35,28 @@ public final class GuestListings {
 
     private <T> void answer(Program caller, Supplier<T> question, Consumer<T> found) {
         int life = caller.life();
-        calls.after(calls.quickTime(), () -> {
+        calls.after(calls.queue() + calls.quickTime(), () -> {
             if (host.machine.isUp()) {
                 T seen = question.get();
                 caller.run(life, () -> found.accept(seen));
             }
         });
+    }
+
+    /** Notes that a listing for self-fencing will take this many nanoseconds. */
+    void takes(long time) {
+        if (time > LATE) {
+            missingUntil = Math.max(missingUntil, host.kernel.now() + time);
+        }
+    }
+
+    void hasFailed() {
+        missingUntil = Math.max(missingUntil, host.kernel.now());
+    }
+
+    /** Returns whether a listing for self-fencing has failed or been late within this many nanoseconds. */
+    public boolean wereMissingWithin(long time) {
+        return host.kernel.now() - missingUntil <= time;
     }
 
     private GuestList listing() {

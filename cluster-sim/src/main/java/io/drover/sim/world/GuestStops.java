@@ -95,7 +95,8 @@ public final class GuestStops {
 
     /** Turns a guest off, if that is still wanted when the call takes effect. */
     public void turnOff(Program caller, VmId vm, BooleanSupplier isWanted, long decidedAt, Done done) {
-        call(caller, vm, calls.turningOffTime(), done, guest -> {
+        long time = calls.turningOffTime();
+        call(caller, vm, time, done, guest -> {
             if (isWanted.getAsBoolean()) {
                 if (guest.shutdown != null) {
                     host.world
@@ -103,7 +104,7 @@ public final class GuestStops {
                             .cutsShutdown(
                                     new Truth.Work(vm, host.self, guest.shutdown.begunAt, guest.shutdown.activeAt));
                 }
-                host.become(guest, GuestState.OFF, GuestEvent.TURNED_OFF, calls.isSlow(decidedAt));
+                host.become(guest, GuestState.OFF, GuestEvent.TURNED_OFF, calls.hasHung(decidedAt, time));
             }
         });
     }

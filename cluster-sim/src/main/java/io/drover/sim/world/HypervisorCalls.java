@@ -5,6 +5,7 @@ import io.drover.hypervisor.HypervisorException.Kind;
 import io.drover.model.VmId;
 import io.drover.sim.kernel.Program;
 import io.drover.sim.world.SimHypervisor.Done;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -20,14 +21,20 @@ public final class HypervisorCalls {
     private static final long FORCED_FASTEST = 30 * MILLI;
     private static final long FORCED_SLOWEST = 200 * MILLI;
 
+    /** Leases assume that a process ends within the part of {@code lease.killTime} that reading its guest leaves. */
+    private static final long PROCESS_ENDS_WITHIN = 400 * MILLI;
+
     /** The extra time per additional guest that a slow host needs to pause or turn off one. */
     private static final long FURTHER = 10 * MILLI;
 
     private long nextCallHangs;
     private long pausing;
     private long turningOff;
-    private long slowestPause;
-    private long slowestTurnOff;
+
+    /** When each of the host's workers has served its queue; empty if the host serves any number of calls at once. */
+    private long[] busyUntil = {};
+
+    private long eachCall;
     private long timeout = Long.MAX_VALUE;
     private long lastEnd;
     private long serviceStartsAt;
@@ -54,57 +61,61 @@ public final class HypervisorCalls {
         return host.kernel.now() - decidedAt > START_SLOWEST + LATE;
     }
 
-    /** Returns whether a lease that had expired when the turn-off was requested may be valid again. */
-    boolean isSlow(long decidedAt) {
-        return host.kernel.now() - decidedAt > LATE;
+    /** Returns whether a call that usually takes this long has hung, so that its reason may have ended. */
+    boolean hasHung(long decidedAt, long usualTime) {
+        return host.kernel.now() - decidedAt > usualTime + LATE;
+    }
+
+    /** Has the host serve only so many calls at once, each in this time. With 0 calls, there is no queue. */
+    public void serves(int callsAtOnce, long timeOfEach) {
+        busyUntil = new long[callsAtOnce];
+        eachCall = timeOfEach;
+    }
+
+    /** Queues a call, and returns after how long it has been served. */
+    long queue() {
+        if (busyUntil.length == 0) {
+            return 0;
+        }
+        Arrays.sort(busyUntil);
+        long now = host.kernel.now();
+        busyUntil[0] = Math.max(now, busyUntil[0]) + eachCall;
+        return busyUntil[0] - now;
     }
 
     /** Sets the time to pause or turn off one guest; more guests take longer. Zero means the usual time. */
     public void stopsGuestsIn(long pausing, long turningOff) {
         this.pausing = pausing;
         this.turningOff = turningOff;
-        slowestPause = Math.max(slowestPause, pausing);
-        slowestTurnOff = Math.max(slowestTurnOff, turningOff);
     }
 
-    /** Lowers the times of {@link #stopsGuestsIn} to these, where they are longer. */
-    public void stopsGuestsWithin(long pausing, long turningOff) {
-        stopsGuestsIn(Math.min(this.pausing, pausing), Math.min(this.turningOff, turningOff));
-    }
-
-    /** Returns the longest time to pause one guest that was ever set; zero if the host was never slow. */
-    public long slowestPause() {
-        return slowestPause;
-    }
-
-    /** Returns the longest time to turn off one guest that was ever set; zero if the host was never slow. */
-    public long slowestTurnOff() {
-        return slowestTurnOff;
-    }
-
-    /** Returns whether pausing or turning off takes longer than usual. */
-    public boolean isSlowToStop() {
-        return pausing > 0 || turningOff > 0;
-    }
-
-    /** Returns the virtual time at which the last of the agent's calls so far takes effect. */
+    /** Returns the virtual time at which the last of the calls so far takes effect. */
     public long lastEnd() {
         return lastEnd;
     }
 
+    /** Returns how long a guest goes on running after the host has accepted the request to pause it. */
     long pausingTime() {
-        return pausing == 0 ? quickTime() : longestPausingTime();
+        return pausing == 0 ? 0 : pausing + FURTHER * host.guests.size();
+    }
+
+    void takesEffectIn(long time) {
+        lastEnd = Math.max(lastEnd, host.kernel.now() + time);
     }
 
     /** Returns how long a pause that begins now can take, unless it hangs. */
     public long longestPausingTime() {
-        return pausing == 0 ? SLOW : pausing + FURTHER * host.guests.size();
+        return SLOW + pausingTime() + eachCall * host.guests.size();
     }
 
     long turningOffTime() {
         return turningOff == 0
                 ? host.dice.between(FORCED_FASTEST, FORCED_SLOWEST)
                 : turningOff + FURTHER * host.guests.size();
+    }
+
+    long endingTime() {
+        return Math.min(turningOffTime(), PROCESS_ENDS_WITHIN);
     }
 
     /** Makes a call on the current guest. It has no effect on one started or received later. */
@@ -147,7 +158,8 @@ public final class HypervisorCalls {
      * Performs a call after its delay and notifies the caller if it is alive. A hung call takes effect much later,
      * possibly after the caller has given up.
      */
-    void begin(Program caller, long time, Done done, Consumer<Done> effect) {
+    void begin(Program caller, long ownTime, Done done, Consumer<Done> effect) {
+        long time = queue() + ownTime;
         FaultRates faultRates = host.machine.faultRates();
         int life = caller.life();
         int cycle = host.machine.powerCycles();
@@ -173,7 +185,7 @@ public final class HypervisorCalls {
                     () -> told.accept(SimHypervisor.failure(
                             Kind.UNREACHABLE, "the hypervisor of " + host.self + " does not answer")));
         }
-        lastEnd = Math.max(lastEnd, host.kernel.now() + time + hang);
+        takesEffectIn(time + hang);
         after(time + hang, () -> {
             if (host.machine.isUp() && host.machine.powerCycles() == cycle) {
                 Done answer = isGivenUp ? outcome -> {} : told;

@@ -8,7 +8,6 @@ import io.drover.sim.kernel.Clock;
 import io.drover.sim.kernel.Dice;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.kernel.Program;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.EnumMap;
 import java.util.Optional;
@@ -22,8 +21,6 @@ public final class Machine {
     private static final long CALL_TIMEOUT_NANOS = 5_000_000_000L;
     /** How far a thread may lag behind the others while a resumed process works off its backlog. */
     private static final long THREAD_LAG = 1_000_000_000L;
-
-    private static final GuardPage.Taken USUAL = new GuardPage.Taken(Duration.ofMillis(200), 1);
 
     /** A host's memory and the size of its local folder, in bytes, and its logical processors. */
     public record Size(long memory, int cpus, long localBytes) {}
@@ -160,7 +157,7 @@ public final class Machine {
     }
 
     /** Returns whether the latest deadlines forbid running any guest. */
-    boolean isLeaseOver() {
+    public boolean isLeaseOver() {
         return page.read()
                 .filter(deadlines -> clock.read() - deadlines.killAt() < 0)
                 .isEmpty();
@@ -325,9 +322,15 @@ public final class Machine {
         freezesBefore.put(step, nanos);
     }
 
+    /** Makes the guard hang for this many nanoseconds between its next check of the lease and the turn-off. */
+    public void hangGuardBeforeTurnOff(long nanos) {
+        guard.hangBeforeTurnOff(nanos);
+    }
+
     /** Cancels all pending freezes. */
     public void freezeBeforeNothing() {
         freezesBefore.clear();
+        guard.hangBeforeTurnOff(0);
     }
 
     private long takeFreeze(Step step) {
@@ -415,11 +418,10 @@ public final class Machine {
         this.faultRates = faultRates;
     }
 
-    /** Resets the actual and measured times to pause or turn off guests to normal. */
+    /** Makes the hypervisor as fast as usual. */
     public void stopsGuestsAsUsual() {
         hypervisor.calls().stopsGuestsIn(0, 0);
-        page.setHolding(USUAL);
-        page.setKilling(USUAL);
+        hypervisor.calls().serves(0, 0);
     }
 
     /** Cuts the power, killing all guests and processes at once. */
@@ -460,8 +462,6 @@ public final class Machine {
         sleep.lost();
         disk.powerLost();
         hypervisor.powerLost();
-        // A host forgets its measurements on boot, so it keeps to the configured times until it has new ones.
-        hypervisor.calls().stopsGuestsIn(0, 0);
         listener.lost();
     }
 

@@ -122,7 +122,7 @@ public final class SavedGuests {
                         guest,
                         GuestState.OFF,
                         guest.isSavedStateRefused ? GuestEvent.SAVED_STATE_DISCARDED : GuestEvent.TURNED_OFF,
-                        calls.isSlow(decidedAt));
+                        calls.hasHung(decidedAt, 0));
             }
             return Optional.empty();
         });

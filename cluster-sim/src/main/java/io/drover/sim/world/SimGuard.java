@@ -22,6 +22,7 @@ final class SimGuard {
     private final World world;
     private final Machine machine;
     private final Program program;
+    private long hangsBeforeTurnOff;
     private Runnable poll = () -> {};
     private Optional<Function<Program, AgentHost>> agentHost = Optional.empty();
     private Optional<StandIn> standIn = Optional.empty();
@@ -40,14 +41,39 @@ final class SimGuard {
         program.start();
         JournalLog log = new JournalLog(world.journal(), "guard of " + machine.id(), reason -> {});
         VirtualLoop loop = new VirtualLoop(program);
-        Guard guard =
-                new Guard(loop, machine.page(), new SimRestraint(machine), Watchdog.NONE, Duration.ZERO, VERSION, log);
+        Guard guard = new Guard(
+                loop,
+                machine.page(),
+                new SimRestraint(machine, this::send),
+                Watchdog.NONE,
+                Duration.ZERO,
+                VERSION,
+                log);
         standIn = agentHost.map(host -> new StandIn(machine.id(), loop, machine.page(), host.apply(program), log));
         loop.every(LOOK_EVERY, () -> {
             guard.poll();
             standIn.ifPresent(StandIn::poll);
         });
         poll = guard::poll;
+    }
+
+    private void send(Runnable turnOff) {
+        if (hangsBeforeTurnOff > 0) {
+            machine.loseGuard(true);
+            int life = program.life();
+            world.kernel().after(hangsBeforeTurnOff, () -> {
+                if (program.life() == life) {
+                    thaw();
+                }
+            });
+            hangsBeforeTurnOff = 0;
+        }
+        program.run(turnOff);
+    }
+
+    /** Makes the guard hang for this many nanoseconds between its next check of the lease and the turn-off. */
+    void hangBeforeTurnOff(long nanos) {
+        hangsBeforeTurnOff = nanos;
     }
 
     void standsInBy(Function<Program, AgentHost> host) {

@@ -36,6 +36,7 @@ public final class SimHypervisor {
     private final HypervisorCalls calls = new HypervisorCalls(this);
     private final GuestTransfers transfers = new GuestTransfers(this, calls);
     private final GuestStops stops = new GuestStops(this, calls);
+    private final LeaseStops leaseStops = new LeaseStops(this, calls);
     private final SavedGuests saved = new SavedGuests(this, calls);
     private final GuestListings listings = new GuestListings(this, calls);
     private final SimLocalDisks localDisks = new SimLocalDisks(this);
@@ -66,6 +67,10 @@ public final class SimHypervisor {
 
     public GuestStops stops() {
         return stops;
+    }
+
+    public LeaseStops leaseStops() {
+        return leaseStops;
     }
 
     public GuestListings listings() {
@@ -286,52 +291,6 @@ public final class SimHypervisor {
         return Optional.empty();
     }
 
-    /** Pauses a guest, keeping it in memory. */
-    public void pause(Program caller, VmId vm, Done done) {
-        calls.callOn(vm, caller, calls.pausingTime(), done, () -> pauseNow(vm, GuestEvent.PAUSED));
-    }
-
-    /** Pauses a guest through the guard's own channel, where calls may fail, and never hang. */
-    void holdForGuard(VmId vm, Done done) {
-        Guest meant = guests.get(vm);
-        calls.after(calls.pausingTime(), () -> {
-            if (calls.serviceFailure().isPresent()
-                    || dice.chance(machine.faultRates().callFailure())) {
-                done.accept(failure(Kind.FAILED, "the hypervisor of " + self + " failed"));
-            } else {
-                done.accept(guests.get(vm) == meant ? pauseNow(vm, GuestEvent.PAUSED_BY_GUARD) : calls.gone(vm));
-            }
-        });
-    }
-
-    /** Force-kills a guest through the guard's own channel. */
-    void killForGuard(VmId vm, Done done) {
-        Guest meant = guests.get(vm);
-        // The lease may be valid again before the kill completes.
-        GuestEvent why = machine.isLeaseOver() ? GuestEvent.ENDED_WITH_LEASE : GuestEvent.ENDED_BY_GUARD;
-        calls.after(calls.turningOffTime(), () -> {
-            if (guests.get(vm) == meant) {
-                kill(vm, why);
-            }
-            done.accept(Optional.empty());
-        });
-    }
-
-    private Optional<HypervisorException> pauseNow(VmId vm, GuestEvent why) {
-        Guest guest = guests.get(vm);
-        if (guest == null || !guest.hasMemory()) {
-            return failure(Kind.NO_SUCH_GUEST, "cannot pause VM '" + vm + "': it does not run on " + self);
-        }
-        if (guest.sending != null) {
-            guest.sending.hold();
-        }
-        if (guest.state == GuestState.RUNNING) {
-            become(guest, GuestState.PAUSED, why);
-        }
-        guest.isAwaited = false;
-        return Optional.empty();
-    }
-
     /**
      * Resumes a paused guest.
      *
@@ -503,6 +462,7 @@ public final class SimHypervisor {
             guest.sending.lostGuest();
         }
         guest.changes++;
+        leaseStops.changed(guest, executed);
         VmId vm = guest.spec.id();
         if (!guest.holdsDisks()) {
             guest.hasLostHandles = false;

@@ -6,6 +6,7 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.node.guard.GuardList;
 import io.drover.node.port.AsyncRestraint;
+import io.drover.node.port.Permit;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -15,10 +16,11 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /**
- * One guard's way to the guests of a simulated host. It sees them by the names that the host has for them. Its pauses
- * fail as often as the agent's calls. A kill needs no hypervisor, and always works.
+ * One process's way to the guests of a simulated host, for self-fencing. It sees them by the names that the host has for
+ * them. Its listings and pauses queue with the other calls. Ending a process needs no hypervisor, and always works.
  */
 public final class SimRestraint implements AsyncRestraint {
     private final SimHypervisor host;
@@ -27,15 +29,31 @@ public final class SimRestraint implements AsyncRestraint {
     /** The guests that the last listing took for each VM. */
     private Map<VmId, List<VmId>> meant = Map.of();
 
-    public SimRestraint(Machine machine) {
+    /** Runs a request after its permit was checked, which is when the process may hang. */
+    private final Consumer<Runnable> send;
+
+    public SimRestraint(Machine machine, Consumer<Runnable> send) {
+        this.send = send;
         this.host = machine.hypervisor();
         this.list = new GuardList(machine.disk()::protectedGuests);
     }
 
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+        long time = host.calls().queue();
+        if (time == 0) {
+            return list();
+        }
+        CompletableFuture<Void> served = new CompletableFuture<>();
+        host.calls().after(time, () -> served.complete(null));
+        host.listings().takes(time);
+        return served.thenCompose(unused -> list());
+    }
+
+    private CompletionStage<Map<VmId, CompletionStage<Boolean>>> list() {
         Optional<HypervisorException> stopped = host.calls().serviceFailure();
         if (stopped.isPresent()) {
+            host.listings().hasFailed();
             return CompletableFuture.failedStage(stopped.get());
         }
         meant = inMemory();
@@ -69,7 +87,7 @@ public final class SimRestraint implements AsyncRestraint {
 
     @Override
     public CompletionStage<Void> hold(VmId vm) {
-        return onEach(vm, host::holdForGuard);
+        return onEach(vm, host.leaseStops()::pauseForGuard);
     }
 
     @Override
@@ -85,8 +103,27 @@ public final class SimRestraint implements AsyncRestraint {
     }
 
     @Override
-    public CompletionStage<Void> kill(VmId vm) {
-        return onEach(vm, host::killForGuard);
+    public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        long checkedAt = host.kernel.now();
+        if (permit.holds()) {
+            send.accept(() -> {
+                boolean hasEnded = false;
+                for (VmId id : inMemory().getOrDefault(vm, List.of())) {
+                    hasEnded |= host.leaseStops().endProcess(id, checkedAt);
+                }
+                ended.complete(hasEnded);
+            });
+        } else {
+            ended.complete(false);
+        }
+        return ended;
+    }
+
+    /** A guest without a process is off. */
+    @Override
+    public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
+        return CompletableFuture.completedStage(false);
     }
 
     private CompletionStage<Void> onEach(VmId vm, BiConsumer<VmId, SimHypervisor.Done> call) {

@@ -4,6 +4,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.vm.GuestState;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Notified of what really happens to guests, regardless of what the cluster believes. */
 public interface Truth {
@@ -61,6 +62,18 @@ public interface Truth {
 
     /** Called just before a migration ends because an agent has cancelled it or limited its time. */
     default void cancelsMigration(Work migration, NodeId target) {}
+
+    /**
+     * A request to turn a guest off for the lease. Times are in virtual nanoseconds.
+     *
+     * @param checkedAt when the caller last checked the lease
+     * @param runsSince when the guest last began to run
+     * @param pauseRequestedAt when agent or guard first asked for a pause after that
+     */
+    record TurnOff(VmId vm, NodeId host, long checkedAt, long runsSince, OptionalLong pauseRequestedAt) {}
+
+    /** Called when agent or guard send such a request. The guest is still as it was. */
+    default void turnsOffForLease(TurnOff request) {}
 
     /** Called when Hyper-V begins to fail over to a replica. */
     default void promotesReplica(VmId vm, NodeId host) {}

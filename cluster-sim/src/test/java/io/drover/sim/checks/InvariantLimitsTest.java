@@ -9,7 +9,6 @@ import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.sim.scenario.Play;
 import io.drover.sim.scenario.ScenarioReader;
@@ -17,12 +16,13 @@ import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.GuestEvent;
-import io.drover.sim.world.Machine;
+import io.drover.sim.world.Truth;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
@@ -39,27 +39,18 @@ class InvariantLimitsTest {
     private final List<String> violations = new ArrayList<>();
     private final Judgements judgements = new Judgements(new Tally(), (invariant, text) -> violations.add(text));
 
-    /** The host's own deadline is at about 13 s, and the promises of its voters end at about 21 s. */
     @Test
-    void aSlowHostMayRunAGuestPastItsOwnDeadlineUntilItsPromisesEnd() {
-        Play play = tenSeconds("timeline: [{at: 9.9s, network: {node: node1, up: false}}]");
-        Duration turningOff = Duration.ofSeconds(6);
-        Machine host = play.cluster().machine(NODE1);
-        host.hypervisor().calls().stopsGuestsIn(0, turningOff.toNanos());
-        host.page().setKilling(new GuardPage.Taken(turningOff, 1));
-        Invariant check = new OnlyWithLease(
-                play.cluster(),
-                new Executions(play.cluster(), new Reachability(play.cluster()), judgements),
-                judgements);
+    void aTurnOffUnderAValidLeaseIsToleratedOnlyIfItsCallerHungAfterTheCheck() {
+        Play play = tenSeconds("");
         assertThat(play.run()).isEmpty();
+        Invariant check = new TurnOffsAreNeeded(play.cluster(), judgements);
+        long now = play.cluster().world().kernel().now();
 
-        for (int second = 10; second <= 20; second++) {
-            checkAt(second, check);
-        }
+        check.turnsOffForLease(new Truth.TurnOff(VM, NODE1, now - 1, 0, OptionalLong.empty()));
         assertThat(violations).isEmpty();
 
-        checkAt(24, check);
-        assertThat(violations).singleElement().asString().contains("vm1 executes on node1");
+        check.turnsOffForLease(new Truth.TurnOff(VM, NODE1, now, 0, OptionalLong.empty()));
+        assertThat(violations).singleElement().asString().contains("under a valid lease");
     }
 
     @Test
@@ -115,10 +106,5 @@ class InvariantLimitsTest {
         Play play = new Play(ScenarioReader.read(cluster + timeline, Path.of("limits.yaml")), Defects.NONE, 0);
         play.cluster().leaps(false);
         return play;
-    }
-
-    private static void checkAt(int second, Invariant check) {
-        check.cluster.runUntil(Duration.ofSeconds(second).toNanos());
-        check.poll(check.cluster.world().kernel().now());
     }
 }

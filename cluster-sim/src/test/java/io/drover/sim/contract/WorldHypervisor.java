@@ -87,7 +87,7 @@ final class WorldHypervisor implements Hypervisor {
     public void control(VmId vm, GuestControl action) {
         call(done -> {
             switch (action) {
-                case PAUSE -> hypervisor.pause(agent, vm, done);
+                case PAUSE -> hypervisor.leaseStops().pause(agent, vm, done);
                 case RESUME, RESUME_IF_CURRENT -> hypervisor.resume(agent, vm, now(), done);
                 case SAVE -> hypervisor.saved().save(agent, vm, now(), done);
                 case DISCARD_SAVED_STATE -> hypervisor.saved().discard(agent, vm, now(), done);

@@ -53,7 +53,7 @@ class WorldRestraintContractTest extends RestraintContract.WithIdentifiers {
 
     @Override
     protected Restraint restraint() {
-        SimRestraint guard = new SimRestraint(host);
+        SimRestraint guard = new SimRestraint(host, Runnable::run);
         return new Restraint() {
             @Override
             public Map<VmId, CompletionStage<Boolean>> guests(ProtectedGuests listed) {
@@ -72,8 +72,13 @@ class WorldRestraintContractTest extends RestraintContract.WithIdentifiers {
             }
 
             @Override
-            public void kill(VmId vm) {
-                outcome(guard.kill(vm));
+            public boolean endProcess(VmId vm) {
+                return outcome(guard.endProcess(vm, () -> true));
+            }
+
+            @Override
+            public boolean turnOff(VmId vm, boolean evenIfPaused, BooleanSupplier isWanted) {
+                return outcome(guard.turnOff(vm, evenIfPaused, isWanted::getAsBoolean));
             }
 
             @Override

@@ -32,6 +32,7 @@ class DefectsTest {
                 "LEASE_BY_ONE_VOTER",
                 "START_WITHOUT_LEASE",
                 "NO_GUARD",
+                "TURN_OFF_UNREAD",
                 "STARTED_BY_ITSELF_AFTER_BOOT",
                 "SUSPECTED_IS_FENCED",
                 "TAKEN_BEFORE_PROOF",

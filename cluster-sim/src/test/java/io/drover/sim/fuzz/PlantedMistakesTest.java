@@ -344,6 +344,20 @@ class PlantedMistakesTest {
     private static Stream<Arguments> mistakesInGuests() {
         return Stream.of(
                 mistake(
+                        "a turn-off for the lease is not noted",
+                        "node.guard.TurnOffNotes",
+                        ".forEach(noted::add)",
+                        ".skip(1).forEach(noted::add)",
+                        Profile.RELEASES,
+                        500),
+                mistake(
+                        "the guard turns guests off without having tried to pause them",
+                        "engine.guard.GuardWatch",
+                        "if (needsPause(vm, now) &&",
+                        "if (needsPause(vm, now) && isAssumed &&",
+                        Profile.FREEZES,
+                        60),
+                mistake(
                         "the guard looks for guests once and never again",
                         "node.guard.Guard",
                         "            listing = 0;\n            guests",

@@ -117,7 +117,7 @@ class SilentHostTest {
         site.hosts.misbehave("HV1", Misbehaviour.SERVICE_ENDED, true);
 
         notKnown(() -> restraint.guests(ProtectedGuests.named(VM)));
-        notKnown(() -> restraint.kill(VM));
+        notKnown(() -> restraint.turnOff(VM, false, () -> true));
     }
 
     @Test

@@ -21,8 +21,6 @@ final class ActionResults {
     /** Short, because little time is left when a lease is expiring. */
     private static final Duration PAUSE_AGAIN = Duration.ofMillis(200);
 
-    private static final Duration TURN_OFF_AGAIN = Duration.ofMillis(500);
-
     private static final Duration SAVE_AGAIN = Duration.ofSeconds(10);
     private static final String NO_ANSWER = "the hypervisor has not answered in time";
 
@@ -159,7 +157,7 @@ final class ActionResults {
                 vm.memory = vm.memory.withStartable(false);
             }
             // This stop is not a VM failure, and the VM may be asked to run again.
-            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE -> vm.memory = vm.memory.withStartable(true);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY -> vm.memory = vm.memory.withStartable(true);
             case DISCARD_SAVED_STATE -> {
                 vm.memory = vm.memory.withStartable(true);
                 vm.suspension.forgetWhoSaved();
@@ -248,20 +246,13 @@ final class ActionResults {
     }
 
     private void selfFenceAgain(TrackedVm vm, GuestCall call) {
-        boolean isPause = call.kind() == GuestCall.Kind.PAUSE_FOR_LEASE;
-        if (isPause) {
-            vm.escalation.pauseFailed();
-        }
-        if (isPause || call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
-            // The call may still take effect long after it was abandoned, and the next agent must know it for ours.
-            core.lease.keepMark(core.in(Timeouts.CALL));
-        }
+        // The call may still take effect long after it was abandoned, and the next agent must know it for ours.
+        core.lease.keepMark(core.in(Timeouts.CALL));
         if (call.kind() == GuestCall.Kind.SAVE_FOR_LEASE) {
             vm.suspension.retrySaveAt(core.in(SAVE_AGAIN));
-        } else if (isPause && core.lease.hasEnded(core.now) && !core.lease.isYetToCome() && !core.hasReturnedLate) {
-            vm.escalation.retryAt(core.now);
         } else {
-            vm.escalation.retryAt(core.in(isPause ? PAUSE_AGAIN : TURN_OFF_AGAIN));
+            vm.escalation.pauseFailed();
+            vm.escalation.retryAt(core.in(PAUSE_AGAIN));
         }
     }
 
@@ -325,10 +316,6 @@ final class ActionResults {
         PendingCall call = vm.pending.call();
         if (call != null && hasPassed(call.timesOutAt())) {
             failed(vm, call.id(), FailureKind.HOST_SILENT, NO_ANSWER, "");
-        }
-        PendingCall cut = vm.pending.cut();
-        if (cut != null && hasPassed(cut.timesOutAt())) {
-            failed(vm, cut.id(), FailureKind.HOST_SILENT, NO_ANSWER, "");
         }
         PendingWrite write = vm.pending.write();
         if (write != null && hasPassed(write.timesOutAt())) {

@@ -35,8 +35,6 @@ final class CoreState {
     final SortedMap<VmId, TrackedVm> vms = new TreeMap<>();
     ClusterSettings settings = ClusterSettings.UNSTORED;
     Instant now = Instant.MIN;
-    /** Whether the guard has just found that no guest runs, whatever this agent has last seen. */
-    boolean isHeldByGuard;
 
     /** See {@link NodeEvent.ReturnedLate}. */
     boolean hasReturnedLate;

@@ -1,6 +1,5 @@
 package io.drover.engine.agent;
 
-import io.drover.model.TimeOrder;
 import java.time.Instant;
 
 /** How far self-fencing has come with pausing a guest. It begins anew when the guest stands still, or may run. */
@@ -29,13 +28,6 @@ final class Escalation {
         if (state == State.NONE || state == State.STANDING) {
             state = State.PAUSING;
             graceUntil = until;
-        }
-    }
-
-    /** Lets a pause that has not failed go on at least until this time. */
-    void pauseHeldUp(Instant until) {
-        if (state == State.PAUSING) {
-            graceUntil = TimeOrder.later(graceUntil, until);
         }
     }
 

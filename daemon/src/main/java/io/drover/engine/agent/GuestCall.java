@@ -61,8 +61,6 @@ public record GuestCall(
         DISCARD_SAVED_STATE(LEASE_AND_SECOND_READ, "", "has a saved state that could not be discarded"),
         /** Self-fencing: pauses the guest before the lease expires. */
         PAUSE_FOR_LEASE(NONE, "is paused because the lease is expiring", "could not be paused"),
-        /** Self-fencing: turns off a guest that could not be paused. Only this call may overlap a pending one. */
-        TURN_OFF_FOR_LEASE(NONE, "", "could not be turned off"),
         /** Self-fencing: saves a paused guest, which frees its storage. */
         SAVE_FOR_LEASE(NONE, "is saved, because the lease expired long ago,", "could not be saved"),
 
@@ -199,8 +197,7 @@ public record GuestCall(
             case START, RESTORE, RESUME, RESUME_ON_REQUEST, RECOVERY_RESUME -> Optional.of(GuestState.RUNNING);
             case PAUSE_FOR_LEASE -> Optional.of(GuestState.PAUSED);
             case SAVE, SAVE_FOR_LEASE -> Optional.of(GuestState.SAVED);
-            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET, DISCARD_SAVED_STATE ->
-                Optional.of(GuestState.OFF);
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, RESET, DISCARD_SAVED_STATE -> Optional.of(GuestState.OFF);
             default -> Optional.empty();
         };
     }
@@ -248,7 +245,7 @@ public record GuestCall(
     }
 
     boolean isSelfFencing() {
-        return kind == Kind.PAUSE_FOR_LEASE || kind == Kind.TURN_OFF_FOR_LEASE || kind == Kind.SAVE_FOR_LEASE;
+        return kind == Kind.PAUSE_FOR_LEASE || kind == Kind.SAVE_FOR_LEASE;
     }
 
     boolean isRecovery() {

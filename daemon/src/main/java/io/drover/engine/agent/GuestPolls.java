@@ -52,9 +52,9 @@ final class GuestPolls {
         core.decide(new NodeDecision.Poll(id));
     }
 
-    void answered(long id, List<GuestStatus> guests) {
-        if (polling.awaits(id)) {
-            see(id, guests);
+    void answered(NodeEvent.Looked poll) {
+        if (polling.awaits(poll.id())) {
+            see(poll.id(), poll.guests(), poll.turnedOff());
             ended();
         }
     }
@@ -73,7 +73,7 @@ final class GuestPolls {
         }
     }
 
-    private void see(long id, List<GuestStatus> guests) {
+    private void see(long id, List<GuestStatus> guests, Set<VmId> turnedOff) {
         boolean isFirst = core.lastLook == 0;
         core.lastLook = id;
         Set<String> present = guests.stream().map(GuestStatus::hypervisorId).collect(Collectors.toSet());
@@ -103,6 +103,9 @@ final class GuestPolls {
             if (!isSame) {
                 changes(vm, before);
                 OutsideActs.notice(core, vm, before, isFirst || isOnlyRenamed(vm));
+            }
+            if (vm.isOff() && turnedOff.contains(vm.id)) {
+                vm.memory = vm.memory.withStartable(true);
             }
             if (vm.identity.hasLookalike() && vm.known.isUnknown() && !vm.reading.isUnderWay()) {
                 reads.read(vm);
@@ -136,7 +139,7 @@ final class GuestPolls {
         boolean wasThere =
                 before != null && (before.state() == GuestState.RUNNING || before.state() == GuestState.PAUSED);
         if (wasThere && vm.isOff() && (core.lease.isMarked() || !core.lease.isHeld())) {
-            // The guard, or someone acting in its place, turned the guest off. This is not a VM failure.
+            // A guard of 0.6.0 or earlier does not note its turn-offs. This is not a VM failure.
             vm.memory = vm.memory.withStartable(true);
         }
         if (vm.startWait.isWaiting() && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED))) {

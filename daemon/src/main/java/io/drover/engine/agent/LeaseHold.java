@@ -2,6 +2,7 @@ package io.drover.engine.agent;
 
 import io.drover.model.TimeOrder;
 import io.drover.model.node.LeaseState;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Optional;
 
@@ -82,6 +83,13 @@ final class LeaseHold {
             return !now.isBefore(inherited.orElseThrow().givesUpAt());
         }
         return state == LeaseState.GIVEN_UP;
+    }
+
+    /** Returns how long the previous incarnation had to pause its guests; zero if there was none. */
+    Duration inheritedTimeToPause() {
+        return inherited
+                .map(left -> Duration.between(left.pausesAt(), left.endsAt()))
+                .orElse(Duration.ZERO);
     }
 
     /** Returns whether no earlier incarnation has had a lease since the host booted. */

@@ -118,7 +118,6 @@ public final class NodeCore {
         if (event instanceof NodeEvent.Tick && now.isBefore(wakeAt)) {
             return List.of();
         }
-        selfFencing.wakes(TimeOrder.later(wakeAt, core.now), now);
         core.now = now;
         take(event);
         reconciler.evaluateChanged();
@@ -133,7 +132,7 @@ public final class NodeCore {
         if (event instanceof NodeEvent.Tick) {
             tick();
         } else if (event instanceof NodeEvent.Looked looked) {
-            polls.answered(looked.id(), looked.guests());
+            polls.answered(looked);
         } else if (event instanceof NodeEvent.LookFailed failed) {
             polls.failed(failed.id());
             lookFailure = failed.text();
@@ -188,9 +187,6 @@ public final class NodeCore {
             start(started);
         } else if (event instanceof NodeEvent.LeaseChanged changed) {
             leaseChanged(changed.state());
-        } else if (event instanceof NodeEvent.GuardHolds guard) {
-            core.isHeldByGuard = guard.isSo();
-            core.allChanged();
         } else if (event instanceof NodeEvent.ReturnedLate late) {
             core.hasReturnedLate = late.isSo();
             if (late.isSo()) {
@@ -411,6 +407,11 @@ public final class NodeCore {
     /** Returns whether this host lists the guest as clustered, which makes it subject to the lease. */
     public boolean isListed(VmId vm) {
         return known(vm).filter(clustered::isOfOthers).isEmpty();
+    }
+
+    /** Returns whether a guest runs, as far as this core knows. */
+    public boolean isRunning(VmId vm) {
+        return known(vm).filter(found -> found.is(GuestState.RUNNING)).isPresent();
     }
 
     /**

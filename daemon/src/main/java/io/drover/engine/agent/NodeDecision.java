@@ -89,6 +89,9 @@ public sealed interface NodeDecision {
     /** Keep, beyond this process, that a guest was saved for the lease, or may yet be paused for it. */
     record NoteHeldForLease(VmId vm) implements NodeDecision {}
 
+    /** Turn a guest off if it still runs and the lease has still ended. There is no answer: polls show the effect. */
+    record TurnOffForLease(VmId vm) implements NodeDecision {}
+
     /**
      * Replace the host's list before later decisions run. The guard and the next agent process pause only these guests.
      */

@@ -19,6 +19,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.SortedSet;
 
 /**
@@ -99,10 +100,19 @@ public sealed interface NodeEvent {
     /** A write failed, or its outcome is unknown. */
     record NotCommitted(VmId vm, long id, String text) implements NodeEvent {}
 
-    /** All guests on this host, as of some time after the poll was requested. */
-    record Looked(long id, List<GuestStatus> guests) implements NodeEvent {
+    /**
+     * All guests on this host, as of some time after the poll was requested.
+     *
+     * @param turnedOff the VMs that agent or guard may have turned off for the lease
+     */
+    record Looked(long id, List<GuestStatus> guests, Set<VmId> turnedOff) implements NodeEvent {
         public Looked {
             guests = List.copyOf(guests);
+            turnedOff = Set.copyOf(turnedOff);
+        }
+
+        public Looked(long id, List<GuestStatus> guests) {
+            this(id, guests, Set.of());
         }
     }
 
@@ -197,9 +207,6 @@ public sealed interface NodeEvent {
 
     /** The VM no longer has a migration session. */
     record MigrationEnded(VmId vm) implements NodeEvent {}
-
-    /** Whether the guard has just found that no guest runs here. It goes on watching them while this is so. */
-    record GuardHolds(boolean isSo) implements NodeEvent {}
 
     /** Whether the grace of a {@link io.drover.engine.guard.LateReturn} lasts. */
     record ReturnedLate(boolean isSo) implements NodeEvent {}

@@ -5,24 +5,19 @@ import java.time.Instant;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is under way for one VM: at most one write, one hypervisor call, and one turn-off that does not wait for that call.
+ * What is under way for one VM: at most one write and one hypervisor call.
  * Beginning a second one throws {@link IllegalStateException}, because the answer to the first would be lost.
  */
 final class PendingActions {
     private @Nullable PendingWrite write;
     private @Nullable PendingCall call;
-    private @Nullable PendingCall cut;
 
     void begin(PendingWrite next) {
         write = inPlaceOf(write, next);
     }
 
     void begin(PendingCall next) {
-        if (next.call().kind() == GuestCall.Kind.TURN_OFF_FOR_LEASE) {
-            cut = inPlaceOf(cut, next);
-        } else {
-            call = inPlaceOf(call, next);
-        }
+        call = inPlaceOf(call, next);
     }
 
     private static <T> T inPlaceOf(@Nullable T pending, T next) {
@@ -32,16 +27,13 @@ final class PendingActions {
         return next;
     }
 
-    /** Ends the call or turn-off that an answer belongs to. Returns it, or null if it has ended before. */
+    /** Ends the call that an answer belongs to. Returns it, or null if it has ended before. */
     @Nullable
     PendingCall endCall(long id) {
         PendingCall ended = null;
         if (call != null && call.id() == id) {
             ended = call;
             call = null;
-        } else if (cut != null && cut.id() == id) {
-            ended = cut;
-            cut = null;
         }
         return ended;
     }
@@ -67,14 +59,9 @@ final class PendingActions {
         return call;
     }
 
-    @Nullable
-    PendingCall cut() {
-        return cut;
-    }
-
     /** Returns whether the hypervisor is doing anything to the guest. */
     boolean isCalling() {
-        return call != null || cut != null;
+        return call != null;
     }
 
     boolean isBusy() {
@@ -91,11 +78,7 @@ final class PendingActions {
 
     /** Returns when the first request times out, or {@link Instant#MAX} if there is none. */
     Instant dueAt() {
-        Instant calls = TimeOrder.earlier(timesOutAt(call), timesOutAt(cut));
+        Instant calls = call == null ? Instant.MAX : call.timesOutAt();
         return write == null ? calls : TimeOrder.earlier(write.timesOutAt(), calls);
-    }
-
-    private static Instant timesOutAt(@Nullable PendingCall pending) {
-        return pending == null ? Instant.MAX : pending.timesOutAt();
     }
 }

@@ -1,6 +1,7 @@
 package io.drover.engine.agent;
 
 import io.drover.engine.guard.GuardWatch;
+import io.drover.model.TimeOrder;
 import io.drover.model.event.Grounds;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
@@ -17,8 +18,8 @@ import java.util.Optional;
  *
  * <ul>
  *   <li>About to expire: the hold mark is set, then running guests are paused. A failed pause is retried.
- *   <li>Expired: any guest not yet paused is turned off, even if another call for it is in progress, unless
- *       the guard finds that it stands still.
+ *   <li>Expired: any guest not yet paused is to be turned off, even if another call for it is in progress. The guest
+ *       and the lease are read again before that, because this process may have hung.
  *   <li>Expired while agent and guard were absent: for a limited time, guests are only paused, unless their records
  *       name another owner. They are not saved yet, because a new lease is likely to come first.
  *   <li>Given up: paused guests are saved. This frees their storage for a new owner, and lets them continue from saved
@@ -32,17 +33,14 @@ import java.util.Optional;
  * </ul>
  */
 final class SelfFencing {
-    /** How often to check that the guard still finds all guests standing. */
-    private static final Duration ASK_GUARD = Duration.ofMillis(100);
+    /** How often a guest that seems to run after the lease is evaluated again. */
+    private static final Duration OVERDUE_EVERY = Duration.ofMillis(250);
 
     /** How long a pause may take that begins only when the lease has ended. */
     private static final Duration LATE_PAUSE = Duration.ofMillis(500);
 
     /** The same on a node whose first lease is yet to come. No proof counts on a moment at which that one ends. */
     private static final Duration FIRST_PAUSE = Duration.ofSeconds(10);
-
-    /** A timer that is this late shows a stall of this process. */
-    private static final Duration STALL = Duration.ofSeconds(3);
 
     private final CoreState core;
     private final ClusteredGuests clustered;
@@ -52,13 +50,6 @@ final class SelfFencing {
         this.core = core;
         this.clustered = clustered;
         this.actions = actions;
-    }
-
-    /** A pause that this agent's own stall has held up gets as much time as one that begins after that stall. */
-    void wakes(Instant dueAt, Instant now) {
-        if (now.minus(STALL).isAfter(dueAt)) {
-            core.vms.values().forEach(vm -> vm.escalation.pauseHeldUp(now.plus(LATE_PAUSE)));
-        }
     }
 
     /** Self-fences a guest if necessary. Returns true if nothing else may be done to it now. */
@@ -117,16 +108,15 @@ final class SelfFencing {
     private void stopExecuting(TrackedVm vm) {
         actions.abandonShutdownCall(vm);
         boolean isOverdue = core.lease.hasEnded(core.now) && hasHadItsTime(vm);
-        if (isOverdue && (core.isHeldByGuard || mayPauseLate(vm))) {
-            // An agent that wakes from a stall has not seen yet that the guest is paused.
-            vm.evaluateBy(core.in(ASK_GUARD));
-            // A poll that overlaps a call is not believed, so calls without a gap would never let it see that.
-            if (!core.isBlind(vm)) {
-                pause(vm);
+        if (isOverdue) {
+            vm.evaluateBy(core.in(OVERDUE_EVERY));
+            if (!mayPauseLate(vm)) {
+                core.markHold();
+                core.decide(new NodeDecision.TurnOffForLease(vm.id));
             }
-        } else if (isOverdue) {
-            turnOff(vm);
-        } else {
+        }
+        // A poll that overlaps a call is not believed, so calls without a gap would never show that the guest is off.
+        if (!isOverdue || !core.isBlind(vm)) {
             pause(vm);
         }
     }
@@ -163,15 +153,12 @@ final class SelfFencing {
         if (core.lease.isYetToCome()) {
             return FIRST_PAUSE;
         }
-        return vm.escalation.state() == Escalation.State.STANDING ? GuardWatch.SECOND_PAUSE : LATE_PAUSE;
-    }
-
-    private void turnOff(TrackedVm vm) {
-        if (vm.pending.cut() != null || !isDue(vm)) {
-            return;
+        if (vm.escalation.state() != Escalation.State.STANDING) {
+            return LATE_PAUSE;
         }
-        core.markHold();
-        actions.call(vm, GuestCall.of(GuestCall.Kind.TURN_OFF_FOR_LEASE, Grounds.LEASE_ENDED));
+        // An agent that has started without quorum may not have read the settings.
+        Duration usual = TimeOrder.longer(core.settings.lease().pauseBefore(), core.lease.inheritedTimeToPause());
+        return TimeOrder.longer(GuardWatch.SECOND_PAUSE, usual);
     }
 
     private boolean isDue(TrackedVm vm) {

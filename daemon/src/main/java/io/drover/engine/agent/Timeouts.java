@@ -14,7 +14,7 @@ public final class Timeouts {
     public static final Duration SAVING = Duration.ofSeconds(20);
 
     /** No hypervisor call is known to have taken effect later than this after being abandoned. */
-    static final Duration LATE_EFFECT = Duration.ofMinutes(10);
+    public static final Duration LATE_EFFECT = Duration.ofMinutes(10);
 
     private Timeouts() {}
 }

@@ -2,7 +2,6 @@ package io.drover.engine.guard;
 
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.model.VmId;
-import io.drover.model.event.Grounds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +27,12 @@ public final class GuardWatch {
 
     /**
      * How long the pause may be under way of a guest that has begun to run after the lease ended. Hyper-V does that when
-     * storage returns, and so does a backup that has saved it. It has its disks open, so no other host runs it.
+     * storage returns, and so does a backup that has saved it. It has its disks open, so no other host runs it. A host
+     * that has longer for its first pause has as long for this one.
      */
     public static final Duration SECOND_PAUSE = Duration.ofSeconds(2);
 
-    /** How long a guest's state may stay unknown before it is paused or, after the lease expires, turned off. */
+    /** How long a guest's state may stay unknown before it is paused. */
     private static final long UNKNOWN_LIMIT_NANOS = 200_000_000L;
 
     /** How long the guard tries to pause a guest that has begun to run again after the lease expired. */
@@ -53,7 +53,7 @@ public final class GuardWatch {
     /** Whether each guest was running at its last check; absent if there is no valid result. */
     private final Map<VmId, Boolean> executing = new HashMap<>();
 
-    /** Since when each guest's state has been unknown. The count restarts when the lease expires. */
+    /** Since when each guest's state has been unknown. */
     private final Map<VmId, Long> unknownSince = new HashMap<>();
 
     /** When each guest was paused. Checks started before then are stale. */
@@ -82,7 +82,14 @@ public final class GuardWatch {
     /** When the listing of {@link #present} was asked for; empty if there is none since the lease was last valid. */
     private Optional<Long> listedAt = Optional.empty();
 
+    private long secondPauseNanos = SECOND_PAUSE.toNanos();
+
     public GuardWatch() {}
+
+    /** Adopts the time to pause that these deadlines allow. */
+    public void deadlinesAre(Deadlines lease) {
+        secondPauseNanos = Math.max(SECOND_PAUSE.toNanos(), lease.killAt() - lease.holdAt());
+    }
 
     /** An action to take on a guest. */
     public sealed interface Act {
@@ -92,9 +99,12 @@ public final class GuardWatch {
         record Hold(VmId vm) implements Act {}
 
         /**
-         * Forcibly kill the guest, and report the outcome to {@link GuardWatch#ended} or {@link GuardWatch#notEnded}.
+         * Turn the guest off, and report the outcome to {@link GuardWatch#ended}, {@link GuardWatch#spared} or {@link
+         * GuardWatch#notEnded}.
+         *
+         * @param isForDisks whether another host needs its disks; otherwise it is read again, and spared unless it runs
          */
-        record End(VmId vm, Grounds grounds) implements Act {}
+        record End(VmId vm, boolean isForDisks) implements Act {}
 
         /** Save the paused guest, and report a failure to {@link GuardWatch#notSaved}. */
         record Save(VmId vm) implements Act {}
@@ -157,9 +167,6 @@ public final class GuardWatch {
     public List<Act> acts(Duty duty, long now) {
         if ((duty == Duty.KILL || duty == Duty.CLEAR) && endSeenAt.isEmpty()) {
             endSeenAt = Optional.of(now);
-            unknownSince.clear();
-            // The agent may have paused the guests at the last moment, so check them again.
-            executing.values().removeIf(executes -> executes);
         }
         List<Act> acts = new ArrayList<>();
         for (VmId vm : present) {
@@ -200,23 +207,15 @@ public final class GuardWatch {
     }
 
     private Optional<Act> afterTheEnd(VmId vm, Duty duty, long now) {
-        Boolean executes = executing.get(vm);
-        if (executes == null) {
-            long since = unknownSince.computeIfAbsent(vm, unused -> now);
-            return now - since > UNKNOWN_LIMIT_NANOS
-                    ? Optional.of(new Act.End(vm, Grounds.NOT_SEEN_PAUSED))
-                    : Optional.empty();
-        }
-        unknownSince.remove(vm);
-        if (!executes) {
+        if (stands(vm)) {
             runningSince.remove(vm);
             return Optional.ofNullable(paused.get(vm)).flatMap(guest -> guest.act(duty, now));
         }
         Optional.ofNullable(paused.get(vm)).ifPresent(guest -> guest.runsAgain(now));
-        long limit = beingHeld.contains(vm) ? SECOND_PAUSE.toNanos() : PAUSE_LIMIT_NANOS;
+        long limit = beingHeld.contains(vm) ? secondPauseNanos : PAUSE_LIMIT_NANOS;
         boolean hasStood = paused.containsKey(vm) || newcomers.contains(vm);
         boolean mayPause = hasStood && now - runningSince.computeIfAbsent(vm, unused -> now) < limit;
-        return Optional.of(mayPause ? new Act.Hold(vm) : new Act.End(vm, Grounds.LEASE_ENDED));
+        return Optional.of(mayPause ? new Act.Hold(vm) : new Act.End(vm, false));
     }
 
     /**
@@ -232,13 +231,13 @@ public final class GuardWatch {
                 executing.remove(vm);
             }
         } else if (!executes.get()) {
-            stands(vm, askedAt);
+            noteStanding(vm, askedAt);
         } else if (!isOutOfDate(vm, askedAt)) {
             executing.put(vm, true);
         }
     }
 
-    private void stands(VmId vm, long at) {
+    private void noteStanding(VmId vm, long at) {
         executing.put(vm, false);
         if (isAfterTheEnd(at)) {
             paused.computeIfAbsent(vm, unused -> new PausedGuest(vm, at));
@@ -264,17 +263,15 @@ public final class GuardWatch {
     }
 
     private boolean isOutOfDate(VmId vm, long askedAt) {
-        return endSeenAt.filter(end -> askedAt - end < 0).isPresent()
-                || Optional.ofNullable(heldAt.get(vm))
-                        .filter(held -> askedAt - held < 0)
-                        .isPresent();
+        Long held = heldAt.get(vm);
+        return held != null && askedAt - held < 0;
     }
 
     /** Records that a guest was paused. */
     public void held(VmId vm, long now) {
         beingHeld.remove(vm);
         heldAt.put(vm, now);
-        stands(vm, now);
+        noteStanding(vm, now);
     }
 
     /** Records that a guest could not be paused. */
@@ -288,7 +285,16 @@ public final class GuardWatch {
         ending.put(vm, Optional.of(now));
     }
 
-    /** Records that a kill could not be sent. */
+    /** Records that a kill was not needed, because the guest does not run. */
+    public void spared(VmId vm, long now) {
+        failingSince.remove(vm);
+        ending.remove(vm);
+        if (present.contains(vm)) {
+            noteStanding(vm, now);
+        }
+    }
+
+    /** Records that a kill was withdrawn, or could not be sent. */
     public void notEnded(VmId vm, long now) {
         if (now - failingSince.computeIfAbsent(vm, unused -> now) < FAST_RETRIES_NANOS) {
             ending.remove(vm);
@@ -302,8 +308,13 @@ public final class GuardWatch {
         return failingSince.containsKey(vm);
     }
 
+    /** Returns whether a guest is known not to be running. */
+    public boolean stands(VmId vm) {
+        return Boolean.FALSE.equals(executing.get(vm));
+    }
+
     /** Whether every guest is known not to be running. */
     public boolean allStand() {
-        return !isAssumed && present.stream().allMatch(vm -> Boolean.FALSE.equals(executing.get(vm)));
+        return !isAssumed && present.stream().allMatch(this::stands);
     }
 }

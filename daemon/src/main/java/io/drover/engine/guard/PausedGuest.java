@@ -3,7 +3,6 @@ package io.drover.engine.guard;
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardWatch.Act;
 import io.drover.model.VmId;
-import io.drover.model.event.Grounds;
 import java.util.Optional;
 
 /**
@@ -48,7 +47,7 @@ final class PausedGuest {
         if (duty == Duty.CLEAR) {
             boolean isHopeless = save == Save.FAILED || (save == Save.BEGUN && now - saveSince > SAVE_LIMIT);
             if (isWanted && isHopeless) {
-                return Optional.of(new Act.End(vm, Grounds.DISKS_WANTED));
+                return Optional.of(new Act.End(vm, true));
             }
             boolean isDue = save == Save.NOT_BEGUN || (save == Save.FAILED && now - saveSince > SAVE_EVERY);
             if (isDue && now - saveNotBefore >= 0) {

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import org.jspecify.annotations.Nullable;
 
 /**
  * A node's own side of its lease, for one incarnation. The state transitions are:
@@ -38,24 +37,20 @@ public final class LeaseHolder {
     private record Promise(long sentAt, long lengthNanos) {}
 
     private VoterSet voters;
-    private ReleaseTime release = ReleaseTime.NONE;
 
-    /** Takes effect at the next renewal if it is shorter than {@link #release}. */
-    private ReleaseTime nextRelease = ReleaseTime.NONE;
+    /** How much longer than {@code pauseBefore} the host has to pause its guests. */
+    private Duration allowance = Duration.ZERO;
+
+    /** Takes effect at the next renewal if it is shorter than {@link #allowance}. */
+    private Duration nextAllowance = Duration.ZERO;
 
     /** How long the node plans to be out of contact with its voters; zero if it has no such plan. */
     private Duration absence = Duration.ZERO;
 
     private Duration longestWanted;
 
-    /** The time the promises leave for self-fencing. */
-    private Duration room;
-
-    /** Null after the terms or the time to self-fence have changed. */
-    private @Nullable Margins margins;
-
-    /** {@link ReleaseTime#early} and {@link ReleaseTime#lead} for one room. Every answer of a voter needs them. */
-    private record Margins(Duration room, long earlyNanos, long leadNanos) {}
+    /** How long before the deadline pausing begins. */
+    private long leadNanos;
 
     private boolean revoked;
     private long endsAt;
@@ -82,7 +77,7 @@ public final class LeaseHolder {
         this.lengthNanos = lengthOf(terms.duration());
         this.longestWanted = terms.duration();
         this.voters = voters;
-        this.room = room();
+        this.leadNanos = lead();
     }
 
     /**
@@ -95,7 +90,6 @@ public final class LeaseHolder {
             keepDeadline();
         }
         terms = next;
-        margins = null;
         Duration wanted = wanted();
         lengthNanos = lengthOf(wanted);
         longestWanted = TimeOrder.longer(longestWanted, wanted);
@@ -103,18 +97,17 @@ public final class LeaseHolder {
     }
 
     /**
-     * Sets how long the host needs to self-fence. A shorter time applies only from the next renewal, so that pausing
-     * guests for an expiring lease does not postpone the expiry.
+     * Sets how much longer than {@code pauseBefore} the host has to pause its guests. A shorter time applies only from
+     * the next renewal, so that the deadline does not move closer while guests are being paused.
      */
-    public void releaseTakes(ReleaseTime next) {
-        nextRelease = next;
-        useRelease(release.orLonger(next));
+    public void allowanceIs(Duration next) {
+        nextAllowance = next;
+        useAllowance(TimeOrder.longer(allowance, next));
     }
 
-    /** Most renewals bring the same estimate again, which changes no deadline. */
-    private void useRelease(ReleaseTime next) {
-        if (!next.equals(release)) {
-            release = next;
+    private void useAllowance(Duration next) {
+        if (!next.equals(allowance)) {
+            allowance = next;
             termsAre(terms);
         }
     }
@@ -127,8 +120,7 @@ public final class LeaseHolder {
 
     /** Returns the promise length to request from the voters. */
     public Duration wanted() {
-        Duration needed = release.lease(terms);
-        return TimeOrder.longer(absence, needed);
+        return TimeOrder.longer(absence, terms.duration().plus(allowance));
     }
 
     /** Returns an upper bound on how long this node has ever relied on a promise. */
@@ -204,7 +196,7 @@ public final class LeaseHolder {
             long endedAt = endsAt;
             count();
             if (hasDeadline && (!hadDeadline || endsAt - endedAt > 0)) {
-                useRelease(nextRelease);
+                useAllowance(nextAllowance);
             }
         }
     }
@@ -250,7 +242,7 @@ public final class LeaseHolder {
             endsAt = earlierEndsAt;
             votersVersion = earlierVersion;
         }
-        room = room();
+        leadNanos = lead();
     }
 
     /**
@@ -279,33 +271,22 @@ public final class LeaseHolder {
         return votersVersion;
     }
 
-    /** Returns when all guests must have stopped: no later than the expiry of the last majority of promises. */
+    /** Returns when all guests must have stopped: at the expiry of the last majority of promises. */
     public long endsAt() {
-        return endsAt - margins().earlyNanos;
+        return endsAt;
     }
 
     /** Returns when pausing must begin. */
     public long pausesAt() {
-        return endsAt() - margins().leadNanos;
-    }
-
-    private Margins margins() {
-        Margins known = margins;
-        if (known == null || !known.room.equals(room)) {
-            known = new Margins(
-                    room,
-                    release.early(terms, room).toNanos(),
-                    release.lead(terms, room).toNanos());
-            margins = known;
-        }
-        return known;
+        return endsAt - leadNanos;
     }
 
     /**
-     * Voters may promise less than requested, because they do not know yet or run an older version. Only the promises
-     * that the deadline relies on count. Otherwise a dead voter would leave the host short of time forever.
+     * Voters may promise less than requested, because they have yet to write a longer promise to disk. The allowance is
+     * then cut, and not the tolerated interruption. Only the promises that the deadline relies on count, or a dead voter
+     * would leave the host short of time forever.
      */
-    private Duration room() {
+    private long lead() {
         long shortest = lengthNanos;
         for (NodeId voter : voters.members()) {
             Promise promise = promises.get(voter);
@@ -313,13 +294,10 @@ public final class LeaseHolder {
                 shortest = Math.min(shortest, promise.lengthNanos);
             }
         }
-        return ReleaseTime.room(Duration.ofNanos(shortest), terms);
-    }
-
-    /** Whether the host needs longer promises than usual, and the deadline relies on shorter ones. */
-    public boolean isShort() {
-        return wanted().compareTo(terms.duration()) > 0
-                && room.compareTo(ReleaseTime.room(Duration.ofNanos(lengthNanos), terms)) < 0;
+        long granted = Math.max(0, Math.min(allowance.toNanos(), shortest - lengthOf(terms.duration())));
+        // A promise from before the terms grew may be shorter than the time to pause.
+        long afterTwoRenewals = Math.max(0, shortest - 2 * terms.renewEvery().toNanos());
+        return Math.min(terms.pauseBefore().toNanos() + granted, afterTwoRenewals);
     }
 
     /** Returns when the paused guests are saved. */

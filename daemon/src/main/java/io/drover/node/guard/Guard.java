@@ -9,11 +9,9 @@ import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
 import io.drover.node.port.AsyncRestraint;
-import io.drover.node.port.Irreversible;
 import io.drover.node.port.Log;
 import io.drover.node.port.Loop;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -26,6 +24,15 @@ import java.util.stream.Stream;
  * waits for another. Runs on its own loop.
  */
 public final class Guard {
+    /** The time between two listings while no guest has to be paused, or while the hypervisor is away. */
+    public static final Duration REST = Duration.ofSeconds(1);
+
+    /** The time between two listings while guests are being paused. A host may serve few calls at once. */
+    private static final Duration BUSY = Duration.ofMillis(100);
+
+    /** For so long after the lease has ended, a start or a resume that it still allowed may take effect. */
+    private static final Duration AFTERMATH = Duration.ofSeconds(5);
+
     private static final Duration REHEARSE_EVERY = Duration.ofSeconds(10);
 
     /** After this long without a list of the guests, the guard goes by the last one. */
@@ -37,12 +44,9 @@ public final class Guard {
     private final WatchdogFeeder feeder;
     private final String version;
     private final Log log;
-    private final Irreversible irreversible;
+    private final LeaseTurnOff turnOff;
     private final GuardWatch watch = new GuardWatch();
     private final GuardDuty duties;
-
-    private final Stopwatch holding;
-    private final Stopwatch killing;
 
     private Duty before = Duty.NONE;
 
@@ -58,14 +62,11 @@ public final class Guard {
     /** Whether guests are only paused although the lease has ended, because nobody was there to do it in time. */
     private boolean isLate;
 
-    /** The guests that were turned off since the last listing, or whose kill keeps failing. Each is logged once. */
-    private final Set<VmId> turnedOff = new HashSet<>();
-
     /** The guests of the last listing that succeeded, however old. */
     private List<VmId> lastListed = List.of();
 
-    /** When the current guest list was requested. */
-    private long lookedAt;
+    /** When a listing last showed that no guest runs; empty if none has since the lease was valid. */
+    private Optional<Long> stoodAt = Optional.empty();
 
     private volatile boolean isEnding;
 
@@ -92,9 +93,7 @@ public final class Guard {
         this.restraint = restraint;
         this.version = version;
         this.log = log;
-        this.irreversible = new Irreversible(log);
-        this.holding = new Stopwatch(page::setHolding);
-        this.killing = new Stopwatch(page::setKilling);
+        this.turnOff = LeaseTurnOff.ofGuard(loop, page, restraint, log);
         this.feeder = new WatchdogFeeder(page, watchdog, watchdogTimeout, this::tell);
         // Read now: the agent's disk may be wiped before the first poll.
         this.duties = new GuardDuty(page.read());
@@ -126,9 +125,11 @@ public final class Guard {
         page.setBeat(now, version);
         page.read().ifPresent(found -> duties.read(found, page.killTime(), now));
         Duty duty = checkDuty(now);
-        if (duty != before) {
+        boolean isNewDuty = duty != before;
+        if (isNewDuty) {
             // Do not wait for a list that was requested while the lease was valid.
             listing = 0;
+            duties.deadlines().ifPresent(watch::deadlinesAre);
             tell(duty);
             before = duty;
         }
@@ -136,13 +137,19 @@ public final class Guard {
             feeder.leaseLives(duties.deadlines(), now);
         }
         if (duty == Duty.NONE) {
-            forget();
+            watch.forget();
+            stoodAt = Optional.empty();
         } else {
             if (listing != 0 && now - listedAt >= LISTING_OVERDUE.toNanos()) {
                 goByLastListing();
             }
             // A slow list request must not delay action on guests that are already known.
             act();
+            // A hardware watchdog may not wait for the next listing.
+            if (watch.allStand()
+                    && stoodAt.filter(at -> now - at < 2 * REST.toNanos()).isPresent()) {
+                feeder.feed();
+            }
         }
         // While the lease is valid, the guest list only matters if this process is to exit. Listing occasionally keeps
         // connections open and code paths warm, so the answer is fast when it does matter.
@@ -151,24 +158,32 @@ public final class Guard {
             guests = Optional.empty();
         }
         long newest = page.listVersion();
-        boolean isOld = lists == 0 || newest != listVersion || now - listedAt >= REHEARSE_EVERY.toNanos();
-        if (listing == 0 && (matters || isOld)) {
+        boolean isNews = lists == 0 || newest != listVersion || (isNewDuty && matters);
+        if (listing == 0
+                && (isNews
+                        || now - listedAt
+                                >= timeBetweenListings(duty, matters, now).toNanos())) {
             listVersion = newest;
             list(matters);
         }
+    }
+
+    private Duration timeBetweenListings(Duty duty, boolean matters, long now) {
+        if (!matters) {
+            return REHEARSE_EVERY;
+        }
+        boolean isFencing = duty != Duty.NONE
+                && duties.deadlines()
+                        .filter(lease -> now - lease.killAt() < AFTERMATH.toNanos())
+                        .isPresent();
+        boolean mayRun = duty != Duty.NONE && !isListingBroken && !watch.allStand();
+        return isFencing || mayRun || isEnding ? BUSY : REST;
     }
 
     private Duty checkDuty(long now) {
         Optional<Deadlines> lease = duties.deadlines();
         isLate = lease.isPresent() && page.checkLateReturn(lease.get(), loop) && !duties.isLeaseValid(now);
         return isLate ? Duty.HOLD : duties.at(now);
-    }
-
-    private void forget() {
-        watch.forget();
-        turnedOff.clear();
-        holding.reset();
-        killing.reset();
     }
 
     private void tell(Duty duty) {
@@ -204,9 +219,6 @@ public final class Guard {
                     tell(Severity.WARNING, "the guests cannot be listed: " + failure.getMessage());
                 }
                 isListingBroken = true;
-                // How long a hypervisor is away says nothing about how long it takes to stop a guest.
-                holding.reset();
-                killing.reset();
                 goByLastListing();
                 return;
             }
@@ -239,12 +251,7 @@ public final class Guard {
     }
 
     private void listed(Map<VmId, CompletionStage<Boolean>> found, long askedAt) {
-        long now = loop.nanos();
-        lookedAt = askedAt;
         watch.listed(List.copyOf(found.keySet()), askedAt);
-        turnedOff.removeIf(vm -> !watch.isKillFailing(vm));
-        holding.done(vm -> !found.containsKey(vm), now);
-        killing.done(vm -> !found.containsKey(vm), now);
         found.forEach((vm, answer) -> loop.when(answer, (executes, failure) -> {
             watch.found(vm, failure == null ? Optional.of(executes) : Optional.empty(), askedAt);
             if (failure != null) {
@@ -265,7 +272,7 @@ public final class Guard {
                 if (duties.at(loop.nanos()) != Duty.NONE && watch.allStand()) {
                     duties.guestsHaveStopped();
                     page.setStillAt(loop.nanos());
-                    feeder.feed();
+                    stoodAt = Optional.of(loop.nanos());
                 }
             });
         }
@@ -274,7 +281,8 @@ public final class Guard {
     private void act() {
         long now = loop.nanos();
         List<GuardWatch.Act> acts = watch.acts(checkDuty(now), now);
-        if (acts.stream().anyMatch(act -> !(act instanceof GuardWatch.Act.ReadRequest)) && !page.isHeld()) {
+        if (acts.stream().anyMatch(act -> act instanceof GuardWatch.Act.Hold || act instanceof GuardWatch.Act.Save)
+                && !page.isHeld()) {
             page.setHeld(true);
         }
         acts.forEach(this::carryOut);
@@ -283,14 +291,17 @@ public final class Guard {
     private void carryOut(GuardWatch.Act act) {
         VmId vm = act.vm();
         if (act instanceof GuardWatch.Act.Hold) {
-            time(holding, vm);
             loop.when(restraint.hold(vm), (done, failure) -> held(vm, Optional.ofNullable(failure)));
         } else if (act instanceof GuardWatch.Act.End end) {
-            time(killing, vm);
-            CompletionStage<Void> kill = turnedOff.add(vm)
-                    ? irreversible.kill(restraint, vm, end.grounds())
-                    : irreversible.killAgain(restraint, vm);
-            loop.when(kill, (done, failure) -> ended(vm, Optional.ofNullable(failure)));
+            loop.when(
+                    end.isForDisks() ? turnOff.forItsDisks(vm) : turnOff.ifRunning(vm, () -> !watch.stands(vm)),
+                    (outcome, failure) -> {
+                        if (failure == null) {
+                            ended(vm, outcome);
+                        } else {
+                            notEnded(vm, failure);
+                        }
+                    });
         } else if (act instanceof GuardWatch.Act.Save) {
             loop.when(restraint.save(vm), (done, failure) -> saved(vm, Optional.ofNullable(failure)));
         } else {
@@ -298,12 +309,6 @@ public final class Guard {
                     restraint.request(vm),
                     (token, failure) -> watch.requestRead(
                             vm, failure == null ? Optional.of(token) : Optional.empty(), loop.nanos()));
-        }
-    }
-
-    private void time(Stopwatch watch, VmId vm) {
-        if (!isListingBroken && !isLate) {
-            watch.begin(vm, lookedAt);
         }
     }
 
@@ -330,24 +335,25 @@ public final class Guard {
         page.setPaused(vm);
         page.noteHeld(vm);
         watch.held(vm, loop.nanos());
-        holding.done(vm::equals, loop.nanos());
+        actSoon();
         tell(
                 Severity.WARNING,
                 "vm " + vm + " is paused, because the node's lease is expiring and the agent has not paused it");
     }
 
-    private void ended(VmId vm, Optional<Throwable> failure) {
-        if (failure.isPresent()) {
-            if (!watch.isKillFailing(vm)) {
-                tell(
-                        Severity.ERROR,
-                        "vm " + vm + " could not be turned off: "
-                                + failure.get().getMessage());
-            }
-            watch.notEnded(vm, loop.nanos());
-            return;
+    private void ended(VmId vm, LeaseTurnOff.Outcome outcome) {
+        switch (outcome) {
+            case SENT -> watch.ended(vm, loop.nanos());
+            case NOT_RUNNING -> watch.spared(vm, loop.nanos());
+            case WITHDRAWN -> watch.notEnded(vm, loop.nanos());
         }
-        watch.ended(vm, loop.nanos());
+    }
+
+    private void notEnded(VmId vm, Throwable failure) {
+        if (!watch.isKillFailing(vm)) {
+            tell(Severity.ERROR, "vm " + vm + " could not be turned off: " + failure.getMessage());
+        }
+        watch.notEnded(vm, loop.nanos());
     }
 
     /**

@@ -44,9 +44,8 @@ public final class GuardPage {
     private static final int AT_BEAT = 80;
     private static final int AT_KILL_TIME = 88;
     private static final int AT_FRESH = 96;
-    private static final int AT_HOLDING = 104;
-    private static final int AT_KILLING = 112;
 
+    // Releases up to 0.6.0 keep measurements in the two words at 104.
     private static final int AT_VERSION = 120;
     private static final int AT_ZERO = 128;
     private static final int AT_STILL = 136;
@@ -66,26 +65,18 @@ public final class GuardPage {
 
     private static final int SAVES = 32;
 
-    /** From here to the copy, each word is zero or names a guest that was paused or saved for the lease. */
-    private static final int AT_HELD_GUESTS = 512;
+    /**
+     * From here to the copy, each word is zero or names a guest that was paused or saved for the lease, or
+     * belongs to {@link TurnOffNotes}.
+     */
+    static final int AT_HELD_GUESTS = 512;
 
     /** The distance from the deadlines and their checksum to their copy, which ends the page. */
     private static final int TO_COPY = BYTES - Long.BYTES - AT_CHECKSUM;
 
-    private static final int AT_COPY = AT_INCARNATION + TO_COPY;
-
-    /** A measurement is one word: microseconds in the low bits, the guest count above them. */
-    private static final int MICROS_BITS = 40;
+    static final int AT_COPY = AT_INCARNATION + TO_COPY;
 
     private final ByteBuffer page;
-
-    /**
-     * How long the guard took to act on a batch of guests, as confirmed by the host.
-     *
-     * @param time from the poll that found the need until the last guest was done; under 12 days
-     * @param guests the number of guests, at least 1
-     */
-    public record Taken(Duration time, int guests) {}
 
     /** Creates an empty page in private memory. */
     public GuardPage() {
@@ -183,6 +174,10 @@ public final class GuardPage {
         return new StandInPage(this);
     }
 
+    public TurnOffNotes turnOffs() {
+        return new TurnOffNotes(this);
+    }
+
     private static long checksum(Deadlines deadlines, long count) {
         long sum = count;
         for (long word :
@@ -238,7 +233,7 @@ public final class GuardPage {
     public void noteHeld(VmId vm) {
         long mark = mark(vm.value());
         int at = AT_HELD_GUESTS;
-        while (at < AT_COPY && get(at) != mark && !WORD.compareAndSet(page, at, 0L, mark)) {
+        while (at < AT_COPY && get(at) != mark && !replace(at, 0, mark)) {
             at += Long.BYTES;
         }
     }
@@ -248,7 +243,7 @@ public final class GuardPage {
         List<VmId> held = new ArrayList<>();
         for (int at = AT_HELD_GUESTS; at < AT_COPY; at += Long.BYTES) {
             long word = get(at);
-            if (word != 0) {
+            if (word >>> Integer.SIZE == 1) {
                 Optional<VmId> guest =
                         guests.stream().filter(vm -> mark(vm.value()) == word).findFirst();
                 if (guest.isPresent()) {
@@ -381,40 +376,12 @@ public final class GuardPage {
         set(AT_FRESH, fresh.toNanos());
     }
 
-    /** Returns how long the guard last took to pause guests, or empty if it never had to. */
-    public Optional<Taken> holding() {
-        return taken(AT_HOLDING);
-    }
-
-    /** Records how long the guard took to pause guests. */
-    public void setHolding(Taken taken) {
-        set(AT_HOLDING, taken);
-    }
-
-    /** Returns how long the guests the guard last killed took to disappear, or empty if it never killed any. */
-    public Optional<Taken> killing() {
-        return taken(AT_KILLING);
-    }
-
-    /** Records how long the guests the guard killed took to disappear. */
-    public void setKilling(Taken taken) {
-        set(AT_KILLING, taken);
-    }
-
-    private Optional<Taken> taken(int at) {
-        long word = get(at);
-        long micros = word & ((1L << MICROS_BITS) - 1);
-        return word == 0
-                ? Optional.empty()
-                : Optional.of(new Taken(Duration.ofNanos(micros * 1000), (int) (word >> MICROS_BITS)));
-    }
-
-    private void set(int at, Taken taken) {
-        set(at, (long) taken.guests() << MICROS_BITS | taken.time().toNanos() / 1000);
-    }
-
     long get(int at) {
         return (long) WORD.getVolatile(page, at);
+    }
+
+    boolean replace(int at, long expected, long value) {
+        return WORD.compareAndSet(page, at, expected, value);
     }
 
     void set(int at, long value) {

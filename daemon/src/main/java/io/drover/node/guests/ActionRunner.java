@@ -262,7 +262,7 @@ final class ActionRunner {
             case SAVE, SAVE_FOR_LEASE -> guests.control(vm, GuestControl.SAVE, permit);
             case SHUT_DOWN ->
                 irreversible.shutDown(guests, self, vm, call.grace(), cancellable(decision), call.grounds());
-            case TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET ->
+            case TURN_OFF, TURN_OFF_COPY, RESET ->
                 irreversible.turnOff(
                         guests, self, vm, cancellable(decision), call.grounds().orElseThrow());
             case DISCARD_SAVED_STATE ->
@@ -312,7 +312,7 @@ final class ActionRunner {
         return switch (call.kind()) {
             case PAUSE_FOR_LEASE -> Optional.of(LeaseAction.PAUSED);
             case RESUME, TRY_DISKS, RECOVERY_RESUME -> Optional.of(LeaseAction.RESUMED);
-            case TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET ->
+            case TURN_OFF, TURN_OFF_COPY, RESET ->
                 permits.isLeaseHeld() ? Optional.empty() : Optional.of(LeaseAction.TURNED_OFF);
             default -> Optional.empty();
         };

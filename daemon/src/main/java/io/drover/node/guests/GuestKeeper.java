@@ -3,6 +3,7 @@ package io.drover.node.guests;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
+import io.drover.engine.agent.GuestCall;
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
@@ -64,6 +65,7 @@ public final class GuestKeeper {
     private final LatestPoll poll;
     private final LeasePermits permits;
     private final ActionRunner runner;
+    private final AgentTurnOffs turnOffs;
     private final Alarm wake;
     private final RecordKey<?> assignments;
     private final RecordKey<?> node;
@@ -73,7 +75,6 @@ public final class GuestKeeper {
     private LeaseState toldLease = LeaseState.NONE;
     private boolean toldMark;
     private boolean toldRevoked;
-    private boolean toldHeldByGuard;
     private boolean toldLate;
     private Optional<Instant> wakesAt = Optional.empty();
     private boolean isFeeding;
@@ -127,6 +128,7 @@ public final class GuestKeeper {
         this.poll = new LatestPoll(ports.self(), core);
         this.permits = new LeasePermits(lease::state);
         this.runner = new ActionRunner(ports, permits, this::isOnShare, this::feed);
+        this.turnOffs = new AgentTurnOffs(ports, lease);
         this.wake = new Alarm(loop, this::wakeUp);
         this.assignments = RecordKey.assignmentsOf(ports.self());
         this.node = RecordKey.of(ports.self());
@@ -239,17 +241,17 @@ public final class GuestKeeper {
     /** Checks the lease first, because what was allowed at the last event may no longer be. */
     private void observeLease() {
         LeaseState state = lease.state();
-        boolean isHeldByGuard = state != LeaseState.HELD && lease.areGuestsHeldByGuard();
         boolean isLate = state != LeaseState.HELD && lease.checkLateReturn();
-        // The core must never believe that it has neither the lease nor the guard's word. It would turn guests off.
+        // The core must never believe that it has neither the lease nor that grace. It would turn guests off.
         tellLate(isLate || toldLate);
-        tellGuardHolds(isHeldByGuard || toldHeldByGuard);
         if (state != toldLease) {
             toldLease = state;
             permits.leaseIs(state);
+            if (state == LeaseState.HELD) {
+                turnOffs.leaseIsHeld();
+            }
             give(new NodeEvent.LeaseChanged(state));
         }
-        tellGuardHolds(isHeldByGuard);
         tellLate(isLate);
         boolean isMarked = lease.isHoldMarkSet();
         if (isMarked != toldMark) {
@@ -270,13 +272,6 @@ public final class GuestKeeper {
         }
     }
 
-    private void tellGuardHolds(boolean isSo) {
-        if (isSo != toldHeldByGuard) {
-            toldHeldByGuard = isSo;
-            give(new NodeEvent.GuardHolds(isSo));
-        }
-    }
-
     private void give(NodeEvent event) {
         if (event instanceof NodeEvent.Looked looked) {
             looked.guests().stream()
@@ -287,9 +282,11 @@ public final class GuestKeeper {
                             .sinceSave(vm, loop.nanos())
                             .ifPresent(ago -> give(new NodeEvent.SaveWasAsked(vm, ago))));
         }
-        List<NodeDecision> decisions = core.on(event, loop.instant());
+        List<NodeDecision> decisions =
+                core.on(event instanceof NodeEvent.Looked looked ? turnOffs.withNotes(looked) : event, loop.instant());
         if (event instanceof NodeEvent.Looked looked) {
             poll.answered(looked, others.diskEffects());
+            lease.guestsAre(looked.guests());
         }
         decisions.forEach(this::carryOut);
         // Each report is answered with the standing orders. If those caused a report, the two would never rest.
@@ -307,6 +304,8 @@ public final class GuestKeeper {
             toldMark = mark.isSet();
         } else if (decision instanceof NodeDecision.NoteHeldForLease held) {
             lease.noteHeldForLease(held.vm());
+        } else if (decision instanceof NodeDecision.TurnOffForLease off) {
+            turnOffs.request(off.vm(), () -> core.isRunning(off.vm()));
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             // A guest that is about to be added may have to be paused before its record is read.
             guests.learn(keep.guests());
@@ -326,7 +325,10 @@ public final class GuestKeeper {
         } else {
             if (decision instanceof NodeDecision.Call call && call.call().isSave()) {
                 lease.keeper().page().noteSave(call.vm(), loop.nanos());
+            } else if (decision instanceof NodeDecision.Call call && call.call().kind() == GuestCall.Kind.START) {
+                turnOffs.starts(call.vm());
             } else if (decision instanceof NodeDecision.Poll request) {
+                turnOffs.pollBegins(request.id());
                 poll.requested(request.id(), loop.instant());
             }
             runner.carryOut(decision);

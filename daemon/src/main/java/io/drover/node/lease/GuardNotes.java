@@ -4,7 +4,6 @@ import io.drover.engine.agent.Timeouts;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.Drift;
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.LeaseTerms;
 import io.drover.node.guard.GuardPage;
@@ -13,9 +12,6 @@ import java.util.Optional;
 
 /** Publishes lease information to the guard, and reads what the guard has done. */
 final class GuardNotes {
-    /** A guard looks again as soon as it has an answer, and a large host takes about this long to give one. */
-    private static final Duration STILL_FOR = Duration.ofSeconds(1);
-
     private final GuardPage page;
 
     /** Confined to the lease's loop. */
@@ -28,7 +24,7 @@ final class GuardNotes {
     /** Publishes the terms that determine how long the guard may feed a watchdog. */
     void terms(LeaseTerms terms) {
         Duration shortest = new Drift(terms.driftPpm()).shortest(terms.duration());
-        page.setTerms(terms.killTime(), ReleaseTime.room(shortest, terms));
+        page.setTerms(terms.killTime(), shortest.minus(terms.renewEvery().multipliedBy(2)));
         page.standIn().setRenewEvery(terms.renewEvery());
     }
 
@@ -58,27 +54,9 @@ final class GuardNotes {
     }
 
     private static Deadlines deadlines(long incarnation, LeaseMoments moments, LeaseTerms terms) {
-        long grace = grace(terms);
+        long grace = terms.watchdogDelay().toNanos();
         return new Deadlines(
                 incarnation, moments.pausesAt() + grace, moments.endsAt(), moments.givesUpAt() + 2 * grace);
-    }
-
-    /** Returns how long the agent has to pause guests before the guard does it instead. */
-    static long grace(LeaseTerms terms) {
-        return terms.pauseBefore().toNanos() / 2;
-    }
-
-    /**
-     * Returns whether the guard has just found that no guest runs, and still watches them. It need not once the lease is
-     * back, which it hears of before the rest of the agent.
-     */
-    boolean holdsGuests(long now) {
-        long stillAt = page.stillAt();
-        return stillAt != 0
-                && now - stillAt < STILL_FOR.toNanos()
-                && page.read()
-                        .filter(told -> stillAt - told.holdAt() >= 0 || now - told.holdAt() < 0)
-                        .isPresent();
     }
 
     /** Returns the incarnation whose lease the guard goes by, or 0 if it was told of none. */

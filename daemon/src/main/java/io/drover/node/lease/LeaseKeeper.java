@@ -2,7 +2,6 @@ package io.drover.node.lease;
 
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.NodeId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.node.NodeHome;
@@ -24,7 +23,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -45,7 +43,6 @@ public final class LeaseKeeper {
     private final VoterAccess access;
     private final GuardPage page;
     private final GuardNotes guard;
-    private final ReleaseEstimate release;
     private final Disk disk;
     private final Log log;
     private final DoubleSupplier chance;
@@ -68,11 +65,10 @@ public final class LeaseKeeper {
 
     private boolean hasJoined;
 
-    /** The time to self-fence for which the inherited deadlines are set. */
-    private ReleaseTime inheritedFor;
+    /** How many guests the lease covers on this host. */
+    private int guests;
 
     private volatile LeaseCount count;
-    private volatile boolean isSlow;
     private volatile Duration requestedLength = Duration.ZERO;
 
     private volatile LeaseTerms terms;
@@ -104,14 +100,9 @@ public final class LeaseKeeper {
         this.page = page;
         this.guard = new GuardNotes(page);
         // Guests are polled only after the join, but those of this boot's last agent are running already.
-        this.release = new ReleaseEstimate(
-                page,
-                kept.incarnation() == 0
-                        ? 0
-                        : disk.protectedGuests()
-                                .map(list -> list.entries().size())
-                                .orElse(0));
-        this.inheritedFor = release.measured();
+        this.guests = kept.incarnation() == 0
+                ? 0
+                : disk.protectedGuests().map(list -> list.entries().size()).orElse(0);
         this.disk = disk;
         this.kept = kept;
         this.lastIncarnation = kept.lastIncarnation();
@@ -214,7 +205,7 @@ public final class LeaseKeeper {
         adoptExtension();
         LeaseMoments left = count.inherited().orLater(count.own());
         holder = new LeaseHolder(incarnation, holder.terms(), holder.voters());
-        holder.releaseTakes(release.now());
+        holder.allowanceIs(allowance());
         isEarlierOver = false;
         count = LeaseCount.inheriting(incarnation, left);
         counted();
@@ -227,30 +218,24 @@ public final class LeaseKeeper {
         noted("save the voters", localVoter.learn(found));
     }
 
-    /** Updates the estimate of how long self-fencing takes, so that it starts that much earlier. */
-    public void onReleaseEstimate(Consumer<ReleaseEstimate> news) {
+    /** Sets how many guests the lease covers on this host. With more of them, it is longer. */
+    public void guestsAre(int number) {
         loop.execute(() -> {
-            release.agentRuns(loop.nanos(), holder.terms().missedAfter());
-            news.accept(release);
-            releaseChanged();
+            if (number != guests) {
+                guests = number;
+                updateLength();
+            }
         });
     }
 
-    private void releaseChanged() {
-        ReleaseTime needed = isEarlierOver ? release.measured() : inheritedFor.orLonger(release.measured());
-        if (!isEarlierOver) {
-            count = count.withInherited(count.inherited().slower(inheritedFor, needed, holder.terms()));
-        }
-        inheritedFor = needed;
-        holder.releaseTakes(release.now());
+    private void updateLength() {
+        holder.allowanceIs(allowance());
         requestedLength = holder.wanted();
-        isSlow = release.isTooLongFor(holder.terms(), loop.nanos());
         counted();
     }
 
-    /** Returns a reason to refuse new guests if self-fencing already takes longer than the lease allows. */
-    public Optional<String> tooSlowToStop() {
-        return isSlow ? Optional.of("needs longer to pause its VMs than lease.duration allows") : Optional.empty();
+    private Duration allowance() {
+        return holder.terms().timeToPause(guests).minus(holder.terms().pauseBefore());
     }
 
     /**
@@ -266,7 +251,7 @@ public final class LeaseKeeper {
                 holder.termsAre(next);
                 keep(kept.with(next));
                 guard.terms(next);
-                releaseChanged();
+                updateLength();
                 if (!next.renewEvery().equals(before.renewEvery()) && renewing != null) {
                     renewAgainAndAgain();
                 }
@@ -295,7 +280,7 @@ public final class LeaseKeeper {
         });
     }
 
-    /** Returns the length of the lease that this node asks for; zero until it has looked at its guests. */
+    /** Returns the length of the lease that this node asks for; zero until it has asked. */
     public Duration requestedLength() {
         return requestedLength;
     }
@@ -380,11 +365,6 @@ public final class LeaseKeeper {
         return page.isHeld();
     }
 
-    /** Returns whether the guard has just found that no guest runs here. */
-    public boolean areGuestsHeldByGuard() {
-        return guard.holdsGuests(loop.nanos());
-    }
-
     /** See {@link GuardPage#checkLateReturn}. */
     boolean checkLateReturn() {
         return page.read().map(told -> page.checkLateReturn(told, loop)).orElse(false);
@@ -402,12 +382,11 @@ public final class LeaseKeeper {
     }
 
     private void askAll() {
-        release.agentRuns(loop.nanos(), holder.terms().missedAfter());
         // Timers stop while the host is suspended, but the lease keeps running out.
         check();
         learn(localVoter.voters());
-        // The guard measures too, even while this node has not joined.
-        releaseChanged();
+        // This also writes the deadlines, by which the guard knows that the agent runs.
+        updateLength();
         vote.judge(holder, loop.nanos());
         if (holder.incarnation() > 0 && !holder.isRevoked()) {
             LeaseHolder asking = holder;
@@ -466,9 +445,7 @@ public final class LeaseKeeper {
         permit.renew(holder.voters(), loop.nanos());
         LeaseMoments own = LeaseMoments.of(holder);
         // Promises to a cleanly stopped agent last a long time, so report when they are no longer relied on.
-        // A slow host keeps them until it has a longer promise again, which voters must first write to disk.
-        boolean isEarlierNeeded = holder.isShort() && count.inherited().state(loop.nanos()) == LeaseState.HELD;
-        isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD && !isEarlierNeeded;
+        isEarlierOver |= hasJoined && own.state(loop.nanos()) == LeaseState.HELD;
         LeaseMoments inherited = isEarlierOver ? own : count.inherited();
         LeaseMoments before = count.own();
         if (!guard.end(holder, own.orLater(inherited), loop.nanos())) {

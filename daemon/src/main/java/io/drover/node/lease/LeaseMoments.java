@@ -2,7 +2,6 @@ package io.drover.node.lease;
 
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
-import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.LeaseTerms;
 import java.util.OptionalLong;
@@ -26,15 +25,8 @@ record LeaseMoments(boolean exists, long pausesAt, long endsAt, long givesUpAt) 
 
     /** Recovers a lease from the guard's deadlines; the inverse of {@link GuardNotes#deadlines}. */
     static LeaseMoments of(Deadlines told, LeaseTerms terms) {
-        long grace = GuardNotes.grace(terms);
+        long grace = terms.watchdogDelay().toNanos();
         return new LeaseMoments(true, told.holdAt() - grace, told.killAt(), told.clearAt() - 2 * grace);
-    }
-
-    /** Returns the deadlines for a host that has become slower to self-fence since these were set. */
-    LeaseMoments slower(ReleaseTime before, ReleaseTime now, LeaseTerms terms) {
-        long turningOff = now.overrun(terms).minus(before.overrun(terms)).toNanos();
-        long pausing = now.lead(terms).minus(before.lead(terms)).toNanos();
-        return new LeaseMoments(exists, pausesAt - turningOff - pausing, endsAt - turningOff, givesUpAt - turningOff);
     }
 
     /** Returns whichever lease ends later. */

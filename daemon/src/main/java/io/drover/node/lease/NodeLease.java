@@ -45,11 +45,6 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
         return keeper.isHoldMarkSet();
     }
 
-    /** Returns whether the guard has just found that no guest runs here. */
-    public boolean areGuestsHeldByGuard() {
-        return keeper.areGuestsHeldByGuard();
-    }
-
     /** Notes that the agent enforces the lease now, and returns whether it has the grace of a late return. */
     public boolean checkLateReturn() {
         return keeper.checkLateReturn();
@@ -86,6 +81,15 @@ public record NodeLease(LeaseKeeper keeper, long incarnation, Disk disk) {
                         })
                         .map(GuestStatus::vm)
                         .toList());
+    }
+
+    /** Makes the lease long enough to pause the guests of a poll that it covers. */
+    public void guestsAre(List<GuestStatus> polled) {
+        ProtectedGuests listed = guests();
+        keeper.guestsAre((int) polled.stream()
+                .filter(guest ->
+                        guest.state().isInMemory() && listed.vmOf(guest).isPresent())
+                .count());
     }
 
     /** Sets or clears the hold mark. Once this returns, the change outlives the process. */

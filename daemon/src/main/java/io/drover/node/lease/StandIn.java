@@ -82,14 +82,13 @@ public final class StandIn {
 
     /** A host without such guests loses nothing when it is fenced, and its votes and assignments move on sooner. */
     private void begin(Deadlines last) {
-        int guests = host.protectedGuests();
-        if (guests > 0) {
+        if (host.protectedGuests() > 0) {
             lease = host.contactVoters().map(contact -> new StandInLease(self, loop, page, writes, last, contact, log));
             lease.ifPresent(begun -> {
                 tell(
                         Severity.WARNING,
                         "the agent is silent, so the watchdog process renews the lease for up to a minute");
-                begun.start(guests, host::hasAgentEnded);
+                begun.start(host::hasAgentEnded);
             });
         }
     }

@@ -3,7 +3,6 @@ package io.drover.node.lease;
 import io.drover.engine.guard.Deadlines;
 import io.drover.engine.lease.LeaseHolder;
 import io.drover.engine.lease.LongPromise;
-import io.drover.engine.lease.ReleaseTime;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.node.HealthLevel;
@@ -73,10 +72,12 @@ final class StandInLease {
         renewals.noteIs(NOTE);
     }
 
-    void start(int guests, BooleanSupplier hasAgentEnded) {
-        holder.releaseTakes(new ReleaseTime(
-                Duration.ofNanos(last.killAt() - last.holdAt()),
-                new ReleaseEstimate(page, guests).measured().turningOff()));
+    void start(BooleanSupplier hasAgentEnded) {
+        // The deadlines keep the distances that the agent gave them.
+        LeaseMoments moments = LeaseMoments.of(last, holder.terms());
+        Duration timeToPause = Duration.ofNanos(moments.endsAt() - moments.pausesAt());
+        holder.allowanceIs(
+                TimeOrder.longer(Duration.ZERO, timeToPause.minus(holder.terms().pauseBefore())));
         Runnable renew = () -> askAll(hasAgentEnded.getAsBoolean());
         renewing = Optional.of(loop.every(holder.terms().renewEvery(), renew));
         renew.run();

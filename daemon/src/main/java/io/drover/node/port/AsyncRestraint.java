@@ -1,7 +1,6 @@
 package io.drover.node.port;
 
 import io.drover.model.VmId;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
 
@@ -9,10 +8,7 @@ import java.util.concurrent.CompletionStage;
  * The guard's own access to guests, which a hung agent cannot block. The rules of {@code hypervisor.Restraint} apply.
  * Each stage completes or fails with its call, and no call waits for another.
  */
-public interface AsyncRestraint {
-    /** Lists the protected guests in this host's memory, and whether each is running or could start by itself. */
-    CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests();
-
+public interface AsyncRestraint extends ForcedStops {
     /**
      * Returns the protected guests whose processes were found while a listing failed or was overdue. Empty again after
      * a successful listing. Does not block.
@@ -29,7 +25,4 @@ public interface AsyncRestraint {
 
     /** Reads the token of another host's last request for a guest's disks; an empty string if there is none. */
     CompletionStage<String> request(VmId vm);
-
-    /** Kills a guest by the most forceful means. */
-    CompletionStage<Void> kill(VmId vm);
 }

@@ -85,6 +85,9 @@ public interface Guests {
     /** Turns a guest off if the permit is still valid, without queuing behind other calls. */
     CompletionStage<Void> turnOff(VmId vm, Permit permit);
 
+    /** Returns the calls that turn guests off for the lease. */
+    ForcedStops forcedStops();
+
     /** Destroys the local remains of a guest that is not running here. */
     CompletionStage<Void> forget(VmId vm);
 

@@ -19,6 +19,7 @@ import io.drover.model.vm.VmSpec;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
@@ -49,12 +50,6 @@ public final class Irreversible implements ScratchRemovals {
     /** See {@link Guests#turnOff}. */
     public CompletionStage<Void> turnOff(Guests guests, NodeId host, VmId vm, Permit permit, Grounds grounds) {
         Reason reason = switch (grounds) {
-            case LEASE_ENDED ->
-                Reason.of(
-                        Severity.WARNING,
-                        EventKind.VM_TURNED_OFF_FOR_LEASE,
-                        vm,
-                        "is turned off on " + host + ": " + grounds.text());
             case OTHER_OWNER, OWNER_HAS_IT, LEFT_BY_MOVE ->
                 Reason.of(
                         Severity.ERROR,
@@ -72,15 +67,30 @@ public final class Irreversible implements ScratchRemovals {
         return guests.turnOff(vm, permit);
     }
 
-    /** See {@link AsyncRestraint#kill}. */
-    public CompletionStage<Void> kill(AsyncRestraint restraint, VmId vm, Grounds grounds) {
-        tell(Severity.ERROR, EventKind.GUARD, "guard", "vm " + vm + " is turned off", grounds);
-        return restraint.kill(vm);
-    }
-
-    /** Repeats a {@link #kill} whose effect cannot be seen. Its grounds have been told. */
-    public CompletionStage<Void> killAgain(AsyncRestraint restraint, VmId vm) {
-        return restraint.kill(vm);
+    /**
+     * Turns a guest off for the lease, and returns whether a request was sent. Its process is ended if possible, because
+     * Hyper-V refuses a turn-off while a VM is pausing, and may be what hangs.
+     *
+     * @param host empty in the guard, whose own log gets the act
+     * @param isRepeated whether the grounds have been told
+     */
+    public CompletionStage<Boolean> kill(
+            ForcedStops stops, Optional<NodeId> host, VmId vm, Grounds grounds, boolean isRepeated, Permit permit) {
+        if (!isRepeated) {
+            host.ifPresentOrElse(
+                    node -> log.tell(Reason.of(
+                                    Severity.WARNING,
+                                    EventKind.VM_TURNED_OFF_FOR_LEASE,
+                                    vm,
+                                    "is turned off on " + node + ": " + grounds.text())
+                            .on(node)
+                            .restingOn(grounds)),
+                    () -> tell(Severity.ERROR, EventKind.GUARD, "guard", "vm " + vm + " is turned off", grounds));
+        }
+        return stops.endProcess(vm, permit)
+                .thenCompose(hasEnded -> hasEnded
+                        ? CompletableFuture.completedStage(true)
+                        : stops.turnOff(vm, grounds == Grounds.DISKS_WANTED, permit));
     }
 
     /** See {@link Guests#forget}. */

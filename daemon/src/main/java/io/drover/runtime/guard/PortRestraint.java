@@ -1,5 +1,7 @@
 package io.drover.runtime.guard;
 
+import io.drover.hyperv.HypervHypervisor;
+import io.drover.hyperv.guests.WorkerAccess;
 import io.drover.hyperv.guests.WorkerProcess;
 import io.drover.hypervisor.Hypervisor;
 import io.drover.hypervisor.HypervisorException;
@@ -11,6 +13,7 @@ import io.drover.model.vm.GuestStatus;
 import io.drover.model.vm.ProtectedGuests;
 import io.drover.model.vm.Vitals;
 import io.drover.model.vm.VmSpec;
+import java.io.File;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashSet;
@@ -19,26 +22,23 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
- * Restrains guests through the same port as the agent, for hypervisors that accept commands from several processes at
- * once.
+ * Restrains guests through the {@link Hypervisor} port. The guard uses it for hypervisors that accept commands from
+ * several processes at once, and the agent always.
  */
 public final class PortRestraint implements Restraint {
-    private static final Logger LOG = LoggerFactory.getLogger(PortRestraint.class);
-
-    /** The service that turns guests off may be what hangs. */
-    private static final Duration LAST_RESORT_AFTER = Duration.ofMillis(400);
+    /** After this long without a listing, the guests are looked for among the processes. */
+    private static final Duration LISTING_OVERDUE = Duration.ofMillis(400);
 
     /** The first listing also loads code and logs in. A guard that gave up on it early would turn paused guests off. */
     private static final Duration FIRST_LISTING_OVERDUE = Duration.ofSeconds(5);
@@ -47,13 +47,13 @@ public final class PortRestraint implements Restraint {
     private static final long ANY_MEMORY = 1L << 20;
 
     private final Hypervisor hypervisor;
-    private final Predicate<String> lastResort;
+    private final Predicate<String> endWorker;
     private final Supplier<Collection<String>> processes;
 
     private volatile Duration listingOverdue = FIRST_LISTING_OVERDUE;
 
-    /** The identifiers of the guests of {@link #foundByProcess}. */
-    private volatile Map<VmId, String> byProcess = Map.of();
+    private volatile Set<VmId> byProcess = Set.of();
+    private volatile ProtectedGuests lastList = ProtectedGuests.NONE;
 
     /** The identifiers of the guests in the last listing; empty where a name is ambiguous. */
     private volatile Map<VmId, String> known = Map.of();
@@ -64,16 +64,16 @@ public final class PortRestraint implements Restraint {
     /** The guests that the last listing found without their storage. */
     private volatile Set<VmId> stalled = Set.of();
 
-    /** The guests that were turned off, and of which the hypervisor has said nothing since. */
+    /** The guests whose process was ended, and of which the hypervisor has said nothing since. */
     private final Set<VmId> ended = ConcurrentHashMap.newKeySet();
 
     /**
-     * Takes a hypervisor instance that belongs to the guard.
+     * Wraps a hypervisor.
      *
-     * @param lastResort ends the guest with an identifier without the hypervisor's help, and says whether it did
+     * @param endWorker ends the guest with an identifier without the hypervisor's help, and says whether it did
      */
-    public PortRestraint(Hypervisor hypervisor, Predicate<String> lastResort) {
-        this(hypervisor, lastResort, List::of);
+    public PortRestraint(Hypervisor hypervisor, Predicate<String> endWorker) {
+        this(hypervisor, endWorker, List::of);
     }
 
     /**
@@ -81,14 +81,29 @@ public final class PortRestraint implements Restraint {
      *
      * @param processes returns the identifiers of all guests that have a process, without the hypervisor's help
      */
-    public PortRestraint(Hypervisor hypervisor, Predicate<String> lastResort, Supplier<Collection<String>> processes) {
+    public PortRestraint(Hypervisor hypervisor, Predicate<String> endWorker, Supplier<Collection<String>> processes) {
         this.processes = processes;
-        this.lastResort = lastResort;
+        this.endWorker = endWorker;
         this.hypervisor = hypervisor;
+    }
+
+    /** Wraps the agent's own hypervisor, which must not be closed through the result. */
+    public static PortRestraint ofAgent(Hypervisor hypervisor) {
+        return new PortRestraint(hypervisor, guid -> hypervisor instanceof HypervHypervisor && endWorker(guid));
+    }
+
+    /** The agent enables its right to end other processes only when it needs it. */
+    private static boolean endWorker(String guid) {
+        if (File.separatorChar == '\\') {
+            // The guard reports a missing right.
+            var unused = WorkerAccess.obtain();
+        }
+        return WorkerProcess.end(guid);
     }
 
     @Override
     public Map<VmId, CompletionStage<Boolean>> guests(ProtectedGuests listed) {
+        lastList = listed;
         hypervisor.learn(listed);
         Map<VmId, Boolean> executing = new TreeMap<>();
         Map<VmId, String> identifiers = new TreeMap<>();
@@ -104,16 +119,13 @@ public final class PortRestraint implements Restraint {
             });
         }
         known = identifiers;
-        byProcess = Map.of();
+        byProcess = Set.of();
         Map<VmId, String> running = new TreeMap<>(identifiers);
         running.entrySet()
                 .removeIf(guest -> guest.getValue().isEmpty() || !executing.getOrDefault(guest.getKey(), false));
         untested.set(Optional.of(running));
         stalled = withoutStorage;
         ended.clear();
-        // A guest with a known identifier can be paused without searching all guests.
-        identifiers.forEach(
-                (vm, identifier) -> hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifier, "")));
         Map<VmId, CompletionStage<Boolean>> found = new TreeMap<>();
         executing.forEach((vm, executes) -> found.put(vm, CompletableFuture.completedStage(executes)));
         return found;
@@ -135,16 +147,16 @@ public final class PortRestraint implements Restraint {
             throw e;
         } finally {
             answered.complete(null);
-            listingOverdue = LAST_RESORT_AFTER;
+            listingOverdue = LISTING_OVERDUE;
         }
     }
 
     private void findProcesses(ProtectedGuests listed) {
         Collection<String> identifiers = processes.get();
-        Map<VmId, String> found = new TreeMap<>();
+        Set<VmId> found = new TreeSet<>();
         listed.entries().forEach((vm, entry) -> {
             if (identifiers.stream().anyMatch(entry.identifier()::equalsIgnoreCase)) {
-                found.put(vm, entry.identifier());
+                found.add(vm);
             }
         });
         byProcess = found;
@@ -152,7 +164,7 @@ public final class PortRestraint implements Restraint {
 
     @Override
     public Set<VmId> foundByProcess() {
-        return byProcess.keySet();
+        return byProcess;
     }
 
     /** Returns whether the hypervisor fails, and a complete survey has found no worker process either. May block. */
@@ -176,6 +188,10 @@ public final class PortRestraint implements Restraint {
     @Override
     public void hold(VmId vm) {
         ended.remove(vm);
+        if (known.containsKey(vm)) {
+            // A guest with a known identifier can be paused without searching all guests.
+            hypervisor.learn(VmSpec.of(vm, ANY_MEMORY).knownAs(identifierOf(vm), ""));
+        }
         hypervisor.control(vm, GuestControl.PAUSE);
     }
 
@@ -192,28 +208,30 @@ public final class PortRestraint implements Restraint {
     }
 
     @Override
-    public void kill(VmId vm) {
-        String identifier = known.getOrDefault(vm, byProcess.getOrDefault(vm, ""));
-        if (ended.contains(vm) && !identifier.isEmpty()) {
-            // The host may have started it again. A call that hangs would keep the next look from coming.
-            if (lastResort.test(identifier)) {
-                LOG.warn("vm {} had been started again, and is turned off once more", vm);
-            }
-            return;
+    public boolean endProcess(VmId vm) {
+        String identifier = identifierOf(vm);
+        boolean hasEnded = !identifier.isEmpty() && endWorker.test(identifier);
+        if (hasEnded) {
+            ended.add(vm);
         }
-        CompletableFuture<Void> stop =
-                CompletableFuture.runAsync(() -> hypervisor.stop(vm, Duration.ZERO), PortRestraint::inBackground);
-        boolean isDone = stop.handle((done, failure) -> failure == null)
-                .completeOnTimeout(false, LAST_RESORT_AFTER.toNanos(), TimeUnit.NANOSECONDS)
-                .join();
-        if (!isDone && (identifier.isEmpty() || !lastResort.test(identifier))) {
-            try {
-                stop.join();
-            } catch (CompletionException e) {
-                throw e.getCause() instanceof HypervisorException cause ? cause : e;
-            }
+        return hasEnded;
+    }
+
+    private String identifierOf(VmId vm) {
+        return known.getOrDefault(
+                vm, lastList.entry(vm).map(ProtectedGuests.Entry::identifier).orElse(""));
+    }
+
+    @Override
+    public boolean turnOff(VmId vm, boolean evenIfPaused, BooleanSupplier isWanted) {
+        if (ended.contains(vm)) {
+            // The host may start the process again, and a call that hangs would keep the caller from looking for it.
+            return false;
+        } else if (!evenIfPaused) {
+            return hypervisor.turnOffIfRunning(vm, isWanted);
         }
-        ended.add(vm);
+        hypervisor.turnOff(vm, isWanted);
+        return isWanted.getAsBoolean();
     }
 
     private static void inBackground(Runnable call) {

@@ -5,6 +5,7 @@ import io.drover.hypervisor.Restraint;
 import io.drover.model.VmId;
 import io.drover.node.guard.GuardList;
 import io.drover.node.port.AsyncRestraint;
+import io.drover.node.port.Permit;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -16,7 +17,7 @@ import java.util.concurrent.Executor;
  *
  * @param threads one per call, so that an unresponsive guest does not delay the others
  */
-record ThreadedRestraint(Restraint restraint, GuardList list, DiskRequests requests, Executor threads)
+public record ThreadedRestraint(Restraint restraint, GuardList list, DiskRequests requests, Executor threads)
         implements AsyncRestraint {
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
@@ -49,7 +50,12 @@ record ThreadedRestraint(Restraint restraint, GuardList list, DiskRequests reque
     }
 
     @Override
-    public CompletionStage<Void> kill(VmId vm) {
-        return CompletableFuture.runAsync(() -> restraint.kill(vm), threads);
+    public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+        return CompletableFuture.supplyAsync(() -> permit.holds() && restraint.endProcess(vm), threads);
+    }
+
+    @Override
+    public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
+        return CompletableFuture.supplyAsync(() -> restraint.turnOff(vm, evenIfPaused, permit::holds), threads);
     }
 }

@@ -30,6 +30,7 @@ import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.windows.WindowsCluster;
 import io.drover.model.windows.WindowsOrder;
+import io.drover.node.port.ForcedStops;
 import io.drover.node.port.GuestMoves;
 import io.drover.node.port.Guests;
 import io.drover.node.port.Management;
@@ -58,6 +59,7 @@ public final class HostGuests implements Guests, GuestMoves {
     private final Workers urgent;
     private final Workers checks;
     private final WantedDisks disks;
+    private final ForcedStops forcedStops;
 
     /**
      * Wraps this host's hypervisor.
@@ -68,12 +70,14 @@ public final class HostGuests implements Guests, GuestMoves {
      */
     public HostGuests(
             Hypervisor hypervisor,
+            ForcedStops forcedStops,
             FileMoveChecks files,
             TargetInquiries targets,
             Workers workers,
             Workers urgent,
             Workers checks) {
         this.hypervisor = hypervisor;
+        this.forcedStops = forcedStops;
         this.files = files;
         this.targets = targets;
         this.workers = workers;
@@ -178,6 +182,11 @@ public final class HostGuests implements Guests, GuestMoves {
     @Override
     public CompletionStage<Void> turnOff(VmId vm, Permit permit) {
         return on(urgent, permit, () -> hypervisor.turnOff(vm, permit::holds));
+    }
+
+    @Override
+    public ForcedStops forcedStops() {
+        return forcedStops;
     }
 
     @Override

@@ -105,11 +105,7 @@ final class ArbitraryEvents {
         return switch (random.nextInt(20)) {
             case 0, 1 -> new NodeEvent.LeaseChanged(oneIn(2) ? LeaseState.HELD : any(LeaseState.values()));
             case 2 -> new NodeEvent.HoldMarkChanged(oneIn(3));
-            case 3 ->
-                any(
-                        new NodeEvent.GuardHolds(oneIn(3)),
-                        new NodeEvent.ReturnedLate(oneIn(3)),
-                        new NodeEvent.HostLeaves(oneIn(4)));
+            case 3 -> any(new NodeEvent.ReturnedLate(oneIn(3)), new NodeEvent.HostLeaves(oneIn(4)));
             case 4 ->
                 any(
                         new NodeEvent.MigrationBegan(VmSpec.of(vm, 1).withUnleased(oneIn(4))),

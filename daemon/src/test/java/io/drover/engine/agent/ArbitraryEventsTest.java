@@ -26,7 +26,7 @@ class ArbitraryEventsTest {
                 .as("the events get the core to act")
                 .contains(
                         GuestCall.Kind.START,
-                        GuestCall.Kind.TURN_OFF_FOR_LEASE,
+                        NodeDecision.TurnOffForLease.class,
                         NodeDecision.BeginSend.class,
                         GuestCall.Kind.HAND_OVER,
                         GuestCall.Kind.FORGET);

@@ -41,7 +41,7 @@ class GuestCallTest {
     }
 
     @ParameterizedTest
-    @EnumSource(names = {"PAUSE_FOR_LEASE", "TURN_OFF_FOR_LEASE", "SAVE_FOR_LEASE"})
+    @EnumSource(names = {"PAUSE_FOR_LEASE", "SAVE_FOR_LEASE"})
     void selfFencingNeedsNoLease(GuestCall.Kind kind) {
         actions.call(vm, GuestCall.of(kind));
 

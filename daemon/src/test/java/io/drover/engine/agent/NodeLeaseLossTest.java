@@ -329,7 +329,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
         world.become(LeaseState.NONE);
 
-        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isEqualTo(Duration.ZERO);
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
     }
 
     @Test
@@ -387,7 +387,7 @@ class NodeLeaseLossTest extends NodeCoreFixture {
 
         world.become(LeaseState.NONE);
 
-        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isEqualTo(Duration.ZERO);
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
         assertThat(world.isMarked).isTrue();
     }
 

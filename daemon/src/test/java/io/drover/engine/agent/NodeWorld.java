@@ -244,6 +244,10 @@ class NodeWorld {
             tell("hold mark " + isMarked);
         } else if (decision instanceof NodeDecision.NoteHeldForLease saved) {
             tell("noted as saved for the lease: " + saved.vm());
+        } else if (decision instanceof NodeDecision.TurnOffForLease off) {
+            if (guests.replace(off.vm(), GuestState.RUNNING, GuestState.OFF)) {
+                tell("stopped " + off.vm());
+            }
         } else if (decision instanceof NodeDecision.KeepProtected keep) {
             clustered = keep.guests();
         } else if (decision instanceof NodeDecision.Rejoin rejoin) {

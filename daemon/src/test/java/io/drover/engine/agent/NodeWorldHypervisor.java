@@ -46,7 +46,7 @@ final class NodeWorldHypervisor {
             case START, RESTORE, RESUME, RESUME_ON_REQUEST, TRY_DISKS, RECOVERY_RESUME -> begin(vm, id);
             case PAUSE_FOR_LEASE -> pause(vm, id);
             case SAVE, SAVE_FOR_LEASE -> save(vm, id);
-            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, TURN_OFF_FOR_LEASE, RESET, DISCARD_SAVED_STATE -> {
+            case SHUT_DOWN, TURN_OFF, TURN_OFF_COPY, RESET, DISCARD_SAVED_STATE -> {
                 world.guests.replace(vm, GuestState.OFF);
                 world.tell("stopped " + vm);
                 yield new NodeEvent.Done(vm, id);

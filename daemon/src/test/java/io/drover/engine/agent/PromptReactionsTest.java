@@ -3,7 +3,6 @@ package io.drover.engine.agent;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.model.VmId;
-import io.drover.model.event.Grounds;
 import io.drover.model.node.LeaseState;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.settings.FailoverPolicy;
@@ -64,8 +63,7 @@ class PromptReactionsTest {
 
         world.give(world.act(world.next(GuestCall.Kind.PAUSE_FOR_LEASE)));
 
-        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grounds())
-                .contains(Grounds.LEASE_ENDED);
+        assertThat(world.guest(VM)).contains(GuestState.OFF);
     }
 
     @Test

@@ -41,14 +41,14 @@ class UnansweredCallsTest {
     }
 
     @Test
-    void guestWhoseTurningOffIsNeverAnsweredIsTurnedOffAgain() {
+    void aGuestThatOutlastsItsTurnOffIsTurnedOffAgain() {
         world.runsHere(VM);
         world.become(LeaseState.ENDING);
         world.next(GuestCall.Kind.PAUSE_FOR_LEASE);
         world.become(LeaseState.NONE);
-        assertThat(world.next(GuestCall.Kind.TURN_OFF_FOR_LEASE).call().grace()).isZero();
+        world.guests.put(VM, GuestState.RUNNING);
 
-        world.pass(Timeouts.CALL.plusSeconds(5));
+        world.pass(Duration.ofMillis(300));
 
         assertThat(world.guest(VM)).contains(GuestState.OFF);
     }

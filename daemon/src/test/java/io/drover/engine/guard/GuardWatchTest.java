@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.engine.guard.Deadlines.Duty;
 import io.drover.engine.guard.GuardWatch.Act;
 import io.drover.model.VmId;
-import io.drover.model.event.Grounds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -73,11 +72,7 @@ class GuardWatchTest {
         pass(Duration.ofMillis(201));
         assertThat(acts(Duty.HOLD)).containsExactly(new Act.Hold(ONE));
 
-        assertThat(acts(Duty.KILL)).isEmpty();
-        pass(Duration.ofMillis(201));
-        assertThat(acts(Duty.KILL))
-                .as("an attempt is no evidence")
-                .containsExactly(new Act.End(ONE, Grounds.NOT_SEEN_PAUSED));
+        assertThat(acts(Duty.KILL)).as("an attempt is no evidence").containsExactly(new Act.End(ONE, false));
     }
 
     @Test
@@ -97,53 +92,39 @@ class GuardWatchTest {
     }
 
     @Test
-    void guestThatTheAgentHoldsInTheLastMomentIsNotEnded() {
+    void aGuestThatIsFoundPausedBeforeItsTurnOffCountsAsPaused() {
         found(ONE, EXECUTES);
-        found(TWO, EXECUTES);
-        long askedAt = now;
-        pass(Duration.ofMillis(10));
+        found(TWO, STANDS);
+        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(ONE, false));
 
-        assertThat(acts(Duty.KILL)).as("they are asked once more").isEmpty();
-        watch.found(ONE, EXECUTES, askedAt);
+        watch.spared(ONE, now);
+
         assertThat(acts(Duty.KILL)).isEmpty();
-        pass(Duration.ofMillis(10));
-        found(ONE, STANDS);
-        found(TWO, EXECUTES);
-
-        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(TWO, Grounds.LEASE_ENDED));
+        assertThat(watch.allStand()).isTrue();
     }
 
     @Test
     void afterExpiryRunningGuestsAreKilledAndPausedOnesAreLeft() {
-        acts(Duty.KILL);
         found(ONE, EXECUTES);
         found(TWO, STANDS);
 
-        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(ONE, Grounds.LEASE_ENDED));
+        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(ONE, false));
+        found(TWO, STANDS);
         found(TWO, EXECUTES);
         assertThat(acts(Duty.KILL)).as("somebody has let it go on").containsExactly(new Act.Hold(TWO));
 
         watch.notHeld(TWO);
         pass(Duration.ofMillis(500));
-        assertThat(acts(Duty.KILL))
-                .as("it has not paused in time")
-                .containsExactly(new Act.End(TWO, Grounds.LEASE_ENDED));
+        assertThat(acts(Duty.KILL)).as("it has not paused in time").containsExactly(new Act.End(TWO, false));
     }
 
     @Test
-    void guestThatDoesNotSayWhetherItExecutesIsEndedSoonAfterTheEnd() {
-        assertThat(acts(Duty.KILL)).isEmpty();
+    void aGuestOfUnknownStateIsToBeEnded() {
         found(TWO, SILENT);
-        pass(Duration.ofMillis(200));
-        assertThat(acts(Duty.KILL)).isEmpty();
-
-        pass(Duration.ofMillis(1));
 
         assertThat(acts(Duty.KILL))
                 .as("one has not answered at all, the other to no effect")
-                .hasOnlyElementsOfType(Act.End.class)
-                .extracting(Act::vm)
-                .containsExactly(ONE, TWO);
+                .containsExactly(new Act.End(ONE, false), new Act.End(TWO, false));
     }
 
     @Test
@@ -157,18 +138,7 @@ class GuardWatchTest {
     }
 
     @Test
-    void guestThatWasSilentAtTheEndOfALeaseHasItsTimeAtTheEndOfTheNext() {
-        acts(Duty.KILL);
-        watch.forget();
-        pass(Duration.ofSeconds(10));
-        list(ONE, TWO);
-
-        assertThat(acts(Duty.KILL)).isEmpty();
-    }
-
-    @Test
     void aGuestIsEndedAgainIfItIsListedAgain() {
-        acts(Duty.CLEAR);
         found(ONE, EXECUTES);
         found(TWO, EXECUTES);
 
@@ -187,6 +157,7 @@ class GuardWatchTest {
 
     private void standsAloneAfterTheEnd() {
         list(ONE);
+        found(ONE, STANDS);
         acts(Duty.KILL);
         found(ONE, STANDS);
     }
@@ -216,7 +187,7 @@ class GuardWatchTest {
         assertThat(acts(Duty.CLEAR)).isEmpty();
 
         watch.requestRead(ONE, Optional.of("new"), now);
-        assertThat(acts(Duty.CLEAR)).containsExactly(new Act.End(ONE, Grounds.DISKS_WANTED));
+        assertThat(acts(Duty.CLEAR)).containsExactly(new Act.End(ONE, true));
     }
 
     @Test
@@ -239,7 +210,7 @@ class GuardWatchTest {
         pass(GuardWatch.SECOND_PAUSE.minusMillis(1));
         assertThat(acts(Duty.KILL)).isEmpty();
         pass(Duration.ofMillis(1));
-        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(ONE, Grounds.LEASE_ENDED));
+        assertThat(acts(Duty.KILL)).containsExactly(new Act.End(ONE, false));
     }
 
     @Test
@@ -266,7 +237,7 @@ class GuardWatchTest {
         pass(Duration.ofSeconds(20));
         assertThat(acts(Duty.CLEAR)).isEmpty();
         pass(Duration.ofSeconds(1));
-        assertThat(acts(Duty.CLEAR)).containsExactly(new Act.End(ONE, Grounds.DISKS_WANTED));
+        assertThat(acts(Duty.CLEAR)).containsExactly(new Act.End(ONE, true));
     }
 
     @Test
@@ -295,7 +266,6 @@ class GuardWatchTest {
     @Test
     void aKillIsRepeatedWhileNoListingComes() {
         list(ONE);
-        acts(Duty.KILL);
         found(ONE, EXECUTES);
         assertThat(acts(Duty.KILL)).singleElement().isInstanceOf(Act.End.class);
         watch.ended(ONE, now);

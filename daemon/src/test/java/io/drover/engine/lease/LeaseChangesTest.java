@@ -66,17 +66,44 @@ class LeaseChangesTest {
     }
 
     @Test
-    void aSlowHostIsShortOfTimeUntilAMajorityHasPromisedAsMuchAsItWants() {
+    void anAllowanceLengthensTheLeaseOnceAMajorityPromisesItAndNeverMovesThePauseForward() {
         holder.granted(A, 0);
         holder.granted(B, 0);
-        assertThat(holder.isShort()).isFalse();
+        long pausesAt = holder.pausesAt();
+        long endsAt = holder.endsAt();
 
-        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(10), Duration.ZERO));
+        holder.allowanceIs(Duration.ofSeconds(10));
         holder.granted(A, 0, holder.wanted());
-        assertThat(holder.isShort()).isTrue();
+        assertThat(List.of(holder.pausesAt(), holder.endsAt())).containsExactly(pausesAt, endsAt);
 
         holder.granted(B, 0, holder.wanted());
-        assertThat(holder.isShort()).isFalse();
+        assertThat(holder.pausesAt()).isEqualTo(pausesAt);
+        assertThat(holder.endsAt() - endsAt).isBetween(seconds(9.9), seconds(10));
+    }
+
+    @Test
+    void aShorterAllowanceAppliesFromTheNextRenewal() {
+        holder.allowanceIs(Duration.ofSeconds(10));
+        holder.granted(A, 0, holder.wanted());
+        holder.granted(B, 0, holder.wanted());
+        long endsAt = holder.endsAt();
+
+        holder.allowanceIs(Duration.ZERO);
+        assertThat(holder.endsAt()).isEqualTo(endsAt);
+
+        holder.granted(A, seconds(1), holder.wanted());
+        holder.granted(B, seconds(1), holder.wanted());
+        assertThat(holder.wanted()).isEqualTo(TERMS.duration());
+    }
+
+    @Test
+    void aLongerTimeToPauseLeavesAnEarlierPromiseTwoRenewals() {
+        holder.granted(A, 0);
+        holder.granted(B, 0);
+
+        holder.termsAre(TERMS.withPauseBefore(Duration.ofSeconds(6)));
+
+        assertThat(holder.pausesAt()).isEqualTo(2 * TERMS.renewEvery().toNanos());
     }
 
     @Test

@@ -129,7 +129,7 @@ class LeaseHolderTest {
         holder.granted(B, seconds(0.1));
         assertThat(holder.votersVersion()).isEqualTo(4);
 
-        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(3), Duration.ofSeconds(3)));
+        holder.allowanceIs(Duration.ofSeconds(3));
 
         assertThat(holder.votersVersion()).isEqualTo(4);
     }
@@ -178,7 +178,7 @@ class LeaseHolderTest {
     void itRemembersTheLongestPromiseThatItEverCountedOn() {
         assertThat(holder.longestWanted()).isEqualTo(TERMS.duration());
 
-        holder.releaseTakes(new ReleaseTime(Duration.ofSeconds(20), Duration.ZERO));
+        holder.allowanceIs(Duration.ofSeconds(20));
         assertThat(holder.longestWanted()).isEqualTo(holder.wanted()).isGreaterThan(Duration.ofSeconds(20));
 
         holder.goesAwayFor(Duration.ofMinutes(1));

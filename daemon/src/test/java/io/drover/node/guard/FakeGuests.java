@@ -4,6 +4,7 @@ import io.drover.hypervisor.HypervisorException;
 import io.drover.model.VmId;
 import io.drover.node.TestLoop;
 import io.drover.node.port.AsyncRestraint;
+import io.drover.node.port.Permit;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -26,6 +27,10 @@ final class FakeGuests implements AsyncRestraint {
     final Map<VmId, State> states = new TreeMap<>();
     final List<String> deeds = new ArrayList<>();
     Runnable beforeHold = () -> {};
+    Runnable beforeKill = () -> {};
+    boolean mayEndProcesses = true;
+    CompletionStage<Boolean> turnOffAnswer = CompletableFuture.completedStage(true);
+    int listings;
     boolean areUnknown;
     Set<VmId> processes = Set.of();
     boolean canSave;
@@ -44,6 +49,7 @@ final class FakeGuests implements AsyncRestraint {
 
     @Override
     public CompletionStage<Map<VmId, CompletionStage<Boolean>>> guests() {
+        listings++;
         if (areUnknown) {
             return unreachable("no folder");
         }
@@ -93,9 +99,22 @@ final class FakeGuests implements AsyncRestraint {
     }
 
     @Override
-    public CompletionStage<Void> kill(VmId vm) {
+    public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+        beforeKill.run();
+        if (!mayEndProcesses || !permit.holds()) {
+            return CompletableFuture.completedStage(false);
+        }
         deeds.add("kill " + vm);
-        return later(() -> states.remove(vm));
+        return later(() -> states.remove(vm)).thenApply(done -> true);
+    }
+
+    @Override
+    public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
+        if (!permit.holds()) {
+            return CompletableFuture.completedStage(false);
+        }
+        deeds.add("turn off " + vm);
+        return turnOffAnswer;
     }
 
     private CompletionStage<Void> later(Runnable change) {

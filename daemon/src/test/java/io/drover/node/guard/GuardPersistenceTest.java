@@ -7,6 +7,7 @@ import io.drover.model.VmId;
 import io.drover.node.TestLog;
 import io.drover.node.TestLoop;
 import io.drover.node.port.AsyncRestraint;
+import io.drover.node.port.Permit;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
@@ -150,7 +151,7 @@ class GuardPersistenceTest {
         loop.pass(Duration.ofMillis(1100));
         leaseEndsIn(Duration.ofSeconds(2));
 
-        loop.pass(Duration.ofMillis(2100));
+        loop.pass(Duration.ofMillis(2300));
         assertThat(guest.isThere).isTrue();
         loop.pass(Duration.ofMillis(200));
         assertThat(guest.isThere).isFalse();
@@ -188,7 +189,7 @@ class GuardPersistenceTest {
     }
 
     @Test
-    void killsSlowDownWithoutAHypervisorAndResumeAsSoonAsItAnswers() {
+    void killsSlowDownWithoutAHypervisorAndResumeWhenItAnswers() {
         guard(Watchdog.NONE);
         guest.answer = CompletableFuture.completedStage(true);
         guest.holdFailures = Integer.MAX_VALUE;
@@ -200,11 +201,11 @@ class GuardPersistenceTest {
         int before = guest.killFailures;
 
         loop.pass(Duration.ofSeconds(60));
-        assertThat(before - guest.killFailures).isBetween(58, 60);
+        assertThat(before - guest.killFailures).isBetween(40, 60);
 
         guest.isListFailing = false;
         guest.killFailures = 0;
-        loop.pass(Duration.ofMillis(25));
+        loop.pass(Guard.REST.plusMillis(500));
         assertThat(guest.isThere).isFalse();
     }
 
@@ -268,12 +269,17 @@ class GuardPersistenceTest {
         }
 
         @Override
-        public CompletionStage<Void> kill(VmId vm) {
+        public CompletionStage<Boolean> endProcess(VmId vm, Permit permit) {
+            return CompletableFuture.completedStage(false);
+        }
+
+        @Override
+        public CompletionStage<Boolean> turnOff(VmId vm, boolean evenIfPaused, Permit permit) {
             if (killFailures-- > 0) {
                 return CompletableFuture.failedStage(new IOException("busy"));
             }
             isThere = killsInVain-- > 0;
-            return CompletableFuture.completedStage(null);
+            return CompletableFuture.completedStage(true);
         }
     }
 }

@@ -13,6 +13,8 @@ import java.time.Duration;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class GuardTest extends GuardFixture {
     @Test
@@ -61,10 +63,10 @@ class GuardTest extends GuardFixture {
         file.write(deadlines);
         guests.states.put(ONE, State.SILENT);
 
-        until(11.2);
+        until(11.375);
         assertThat(guests.deeds.stream().distinct()).containsExactly("hold two", "hold one");
         guests.deeds.clear();
-        until(11.25);
+        until(11.425);
 
         assertThat(guests.deeds).containsExactly("kill one");
     }
@@ -77,7 +79,7 @@ class GuardTest extends GuardFixture {
 
         until(10);
         assertThat(guests.deeds).containsExactly("hold two");
-        until(11.25);
+        until(11.425);
 
         assertThat(guests.deeds).containsExactly("hold two", "hold one", "kill one");
     }
@@ -89,7 +91,7 @@ class GuardTest extends GuardFixture {
         until(12);
         guests.states.put(ONE, State.RUNS);
 
-        loop.pass(LOOK_EVERY.multipliedBy(2));
+        until(12.125);
 
         assertThat(guests.deeds).containsExactly("hold one", "hold two", "hold one");
     }
@@ -130,7 +132,7 @@ class GuardTest extends GuardFixture {
 
         until(9.975);
         assertThat(guests.deeds).isEmpty();
-        until(11.25);
+        until(11.425);
 
         assertThat(guests.deeds.stream().distinct()).containsExactly("hold one", "kill one");
     }
@@ -218,8 +220,6 @@ class GuardTest extends GuardFixture {
 
         until(10.5);
         assertThat(guests.states.values()).containsOnly(State.HELD);
-        assertThat(file.holding()).contains(new GuardPage.Taken(Duration.ofMillis(500), 25));
-        assertThat(file.killing()).isEmpty();
         until(15);
         guests.request = "new";
         until(15.975);
@@ -227,63 +227,7 @@ class GuardTest extends GuardFixture {
         until(16.525);
 
         assertThat(guests.states).isEmpty();
-        assertThat(file.killing())
-                .as("until they are not listed any more")
-                .contains(new GuardPage.Taken(Duration.ofMillis(500), 25));
         assertThat(guests.deeds).hasSize(50);
-    }
-
-    @Test
-    void fewerGuestsDoNotHideHowLongAllOfThemTook() {
-        guests.changeTakes = Duration.ofMillis(200);
-        guard();
-        file.write(deadlines);
-        until(10.5);
-        guests.states.put(ONE, State.RUNS);
-        guests.changeTakes = Duration.ofMillis(100);
-        until(10.9);
-
-        assertThat(guests.deeds).containsExactly("hold one", "hold two", "hold one");
-        assertThat(file.holding()).contains(new GuardPage.Taken(Duration.ofMillis(200), 2));
-        file.write(deadlines(20, 21, 26));
-        until(12);
-        guests.states.put(ONE, State.RUNS);
-        until(20.5);
-
-        assertThat(file.holding()).contains(new GuardPage.Taken(Duration.ofMillis(100), 1));
-    }
-
-    @Test
-    void howLongGuestsTakeToBeTurnedOffIsMeasuredAgainWithEachLease() {
-        guests.changeTakes = Duration.ofMillis(200);
-        guard();
-        file.write(deadlines);
-        until(15);
-        guests.request = "new";
-        until(17);
-        assertThat(file.killing()).contains(new GuardPage.Taken(Duration.ofMillis(200), 2));
-
-        file.write(deadlines(20, 21, 26));
-        until(18);
-        guests.states.put(ONE, State.HELD);
-        guests.changeTakes = Duration.ofMillis(100);
-        until(25);
-        guests.request = "newer";
-        until(27);
-        assertThat(file.killing()).contains(new GuardPage.Taken(Duration.ofMillis(100), 1));
-    }
-
-    @Test
-    void guestsThatEndByThemselvesWhileTheyAreHeldKeepNobodyWaiting() {
-        guests.changeTakes = Duration.ofSeconds(30);
-        guard();
-        file.write(deadlines);
-        until(10.3);
-        guests.states.clear();
-
-        until(10.325);
-
-        assertThat(file.holding()).contains(new GuardPage.Taken(Duration.ofMillis(325), 2));
     }
 
     @Test
@@ -357,19 +301,33 @@ class GuardTest extends GuardFixture {
         assertThat(log.texts()).containsOnlyOnce("the guests cannot be listed: no folder");
     }
 
-    @Test
-    void theTimeThatAHypervisorIsAwayIsNotMeasured() {
+    @ParameterizedTest
+    @ValueSource(strings = {"no guest", "paused guests", "no hypervisor"})
+    void withNothingToPauseTheGuestsAreListedOnceASecond(String host) {
+        if (!host.equals("paused guests")) {
+            guests.states.clear();
+        }
+        guests.areUnknown = host.equals("no hypervisor");
         guard();
         file.write(deadlines);
-        until(5);
-        guests.areUnknown = true;
-        guests.changeTakes = Duration.ofSeconds(20);
+        until(20);
+        guests.listings = 0;
+
+        until(80);
+
+        assertThat(guests.listings).isEqualTo(60);
+    }
+
+    @Test
+    void aGuestThatRunsAgainHasAsLongToPauseAsAtTheEndOfTheLease() {
+        guard();
+        file.write(deadlines(10, 15.5, 60));
+        until(30);
+        guests.changeTakes = Duration.ofSeconds(5);
+        guests.states.put(ONE, State.RUNS);
 
         until(40);
-        guests.areUnknown = false;
-        until(41);
 
-        assertThat(file.holding()).isEmpty();
-        assertThat(file.killing()).isEmpty();
+        assertThat(guests.deeds).containsExactly("hold one", "hold two", "hold one");
     }
 }

@@ -11,7 +11,6 @@ import io.drover.model.node.NodeHome;
 import io.drover.model.node.RenewalNote;
 import io.drover.model.node.VoterSet;
 import io.drover.model.vm.ProtectedGuests;
-import io.drover.node.guard.GuardPage;
 import io.drover.node.port.Disk;
 import io.drover.node.port.VoterCalls;
 import java.io.IOException;
@@ -116,14 +115,6 @@ class LeaseAcrossRestartsTest extends LeaseKeeperFixture {
         assertThat(second.state(4)).isEqualTo(LeaseState.HELD);
         restart(BOOT);
         assertThat(keeper().incarnation()).isEqualTo(4);
-    }
-
-    @Test
-    void aRestartedAgentAllowsForTheMeasuredTimeToPauseBeforeItHasJoined() throws Exception {
-        held(4);
-        file.setHolding(new GuardPage.Taken(Duration.ofSeconds(3), 1));
-
-        assertThat(leadAfterRestart()).isGreaterThan(Duration.ofSeconds(3));
     }
 
     @Test

@@ -95,7 +95,14 @@ class PortRestraintTest {
         restraint.hold(RUNS);
         assertThat(executes(RUNS)).isFalse();
         assertThat(state(RUNS)).contains(GuestState.PAUSED);
-        restraint.kill(RUNS);
+        assertThat(restraint.turnOff(RUNS, false, () -> true))
+                .as("it is paused")
+                .isFalse();
+        assertThat(restraint.turnOff(RUNS, true, () -> false))
+                .as("it is withdrawn")
+                .isFalse();
+        assertThat(state(RUNS)).contains(GuestState.PAUSED);
+        assertThat(restraint.turnOff(RUNS, true, () -> true)).isTrue();
 
         assertThat(restraint.guests(LISTED)).containsOnlyKeys(HELD);
         assertThat(state(RUNS)).isNotEqualTo(Optional.of(GuestState.PAUSED));
@@ -151,7 +158,7 @@ class PortRestraintTest {
 
         assertThatThrownBy(() -> port.guests(IDENTIFIED)).hasMessage("no ticket");
         assertThat(port.foundByProcess()).containsExactly(RUNS);
-        port.kill(RUNS);
+        assertThat(port.endProcess(RUNS)).isTrue();
 
         assertThat(ended).containsExactly("one");
     }
@@ -193,21 +200,20 @@ class PortRestraintTest {
                 (self, method, arguments) -> switch (method.getName()) {
                     case "guests" ->
                         List.of(new GuestStatus(RUNS, GuestState.RUNNING, 1, false, "", "guid", "", false));
-                    case "stop" -> never.join();
+                    case "turnOffIfRunning" -> never.join();
                     default -> null;
                 });
         List<String> ended = new ArrayList<>();
         PortRestraint guards = new PortRestraint(hanging, guid -> ended.add(guid) && ended.size() == 1);
         assertThat(guards.guests(LISTED)).containsOnlyKeys(RUNS);
 
-        guards.kill(RUNS);
-
+        assertThat(guards.endProcess(RUNS)).isTrue();
         assertThat(ended).containsExactly("guid");
 
-        guards.kill(RUNS);
-        assertThat(ended)
+        assertThat(guards.endProcess(RUNS) || guards.turnOff(RUNS, false, () -> true))
                 .as("it looks for a new worker, and does not wait if there is none")
-                .hasSize(2);
+                .isFalse();
+        assertThat(ended).hasSize(2);
         never.complete(null);
     }
 

@@ -20,6 +20,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -101,9 +102,17 @@ public final class QemuRestraint implements Restraint {
     }
 
     @Override
-    public void kill(VmId vm) {
+    public boolean endProcess(VmId vm) {
+        List<ProcessHandle> found = processesOf(vm.plain());
         // A handle knows when its process began, and so never ends another one with the same number.
-        processesOf(vm.plain()).forEach(ProcessHandle::destroyForcibly);
+        found.forEach(ProcessHandle::destroyForcibly);
+        return !found.isEmpty();
+    }
+
+    /** A guest without a process is off. */
+    @Override
+    public boolean turnOff(VmId vm, boolean evenIfPaused, BooleanSupplier isWanted) {
+        return false;
     }
 
     private List<ProcessHandle> processesOf(VmId name) {

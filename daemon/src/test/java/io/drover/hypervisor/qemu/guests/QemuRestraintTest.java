@@ -65,7 +65,7 @@ class QemuRestraintTest {
 
     @AfterEach
     void end() {
-        guard.guests(LISTED).keySet().forEach(guard::kill);
+        guard.guests(LISTED).keySet().forEach(guard::endProcess);
         guard.close();
         agent.close();
     }
@@ -137,7 +137,7 @@ class QemuRestraintTest {
         start();
         ProcessHandle process = process();
 
-        guard.kill(VM);
+        guard.endProcess(VM);
 
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
         assertThat(guard.guests(LISTED)).isEmpty();
@@ -157,7 +157,7 @@ class QemuRestraintTest {
                 .hasCauseInstanceOf(HypervisorException.class)
                 .hasMessageContaining("does not report whether it is running");
         assertThat(guard.guests(LISTED)).containsOnlyKeys(VM);
-        guard.kill(VM);
+        guard.endProcess(VM);
 
         await("its process has ended").atMost(LIMIT).until(() -> !process.isAlive());
         assertThat(guard.guests(LISTED)).isEmpty();
@@ -205,7 +205,7 @@ class QemuRestraintTest {
         guard.hold(VM);
         assertThat(executes()).isFalse();
 
-        guard.kill(VM);
+        guard.endProcess(VM);
         await("its process ends").atMost(LIMIT).until(() -> guard.guests(LISTED).isEmpty());
     }
 }

@@ -81,7 +81,7 @@ class QemuStorageOutageTest {
     @AfterEach
     void stopGuest() throws InterruptedException {
         signalServer("CONT");
-        guard.kill(VM);
+        guard.endProcess(VM);
         guard.close();
         agent.close();
         server.destroy();
