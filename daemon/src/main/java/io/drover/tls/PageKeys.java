@@ -64,7 +64,7 @@ public final class PageKeys extends X509ExtendedKeyManager {
 
     /** Returns a context for the page's port. The sender of each request must be identified. */
     public SSLContext context() {
-        return TlsKeys.context(this, node.trustManagerForCallers());
+        return FullHandshakes.context(this, node.trustManagerForCallers());
     }
 
     @Override

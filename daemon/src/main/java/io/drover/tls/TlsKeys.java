@@ -26,9 +26,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import javax.net.ssl.KeyManager;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.TrustManager;
 import javax.net.ssl.X509ExtendedKeyManager;
 import javax.net.ssl.X509ExtendedTrustManager;
 
@@ -342,19 +340,9 @@ public final class TlsKeys {
                 .build();
     }
 
-    /** Returns a JDK context for peers with at least this role. It follows later reloads. */
+    /** Returns a JDK context for peers with at least this role. It follows later reloads, and resumes no session. */
     public SSLContext context(AccessRole least) {
-        return context(keyManager, trustManager(least));
-    }
-
-    static SSLContext context(KeyManager shown, TrustManager trust) {
-        try {
-            SSLContext context = SSLContext.getInstance("TLSv1.3");
-            context.init(new KeyManager[] {shown}, new TrustManager[] {trust}, null);
-            return context;
-        } catch (GeneralSecurityException e) {
-            throw new AssertionError("Java 17 has TLS 1.3", e);
-        }
+        return FullHandshakes.context(keyManager, trustManager(least));
     }
 
     /** Like {@link #identify}, and also fails if the peer lacks the role. */

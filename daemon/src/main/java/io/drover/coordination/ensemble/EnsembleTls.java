@@ -156,10 +156,7 @@ public final class EnsembleTls {
 
         @Override
         public SSLContext get() {
-            SSLContext context = keys.orElseThrow().context(AccessRole.AGENT);
-            // A resumed session skips the check for revocation.
-            context.getServerSessionContext().setSessionTimeout(1);
-            return context;
+            return keys.orElseThrow().context(AccessRole.AGENT);
         }
     }
 }
