@@ -215,7 +215,7 @@ final class Agent implements AutoCloseable {
                 SurvivorWatch.start(loop, node.node(), coordination.records(), reasons::tell),
                 coordination.records(),
                 channels::to,
-                () -> security.map(AgentTls::expiringCredentials).orElse(List.of()),
+                security,
                 () -> Optional.ofNullable(ensemble.getNow(null)).flatMap(AgentEnsemble::outage));
         EventArchive archive = new EventArchive(data.path().resolve("event-archive"));
 

@@ -9,6 +9,7 @@ import io.drover.api.StateWatch;
 import io.drover.api.StatusResponses;
 import io.drover.api.StoredStatus;
 import io.drover.api.Turns;
+import io.drover.api.access.MissedReplacements;
 import io.drover.api.access.TlsProbe;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.codec.OperationCodec;
@@ -83,7 +84,7 @@ final class AgentAccess implements ClusterAccess {
     private final StoredStatus stored;
     private final Function<String, Channel> channels;
     private final Supplier<Optional<Fault>> ensembleOutage;
-    private final Supplier<List<Fault>> expiringCredentials;
+    private final Optional<AgentTls> security;
     private final Supplier<Optional<String>> hypervisorFailure;
     private final SurvivorWatch survivor;
     private final Validations validations = new Validations();
@@ -102,7 +103,7 @@ final class AgentAccess implements ClusterAccess {
             SurvivorWatch survivor,
             RecordStore store,
             Function<String, Channel> channels,
-            Supplier<List<Fault>> expiringCredentials,
+            Optional<AgentTls> security,
             Supplier<Optional<Fault>> ensembleOutage) {
         this.cluster = cluster;
         this.self = self;
@@ -113,7 +114,7 @@ final class AgentAccess implements ClusterAccess {
         this.stored = new StoredStatus(store, loop, Duration.ofSeconds(READ_SECONDS));
         this.channels = channels;
         this.ensembleOutage = ensembleOutage;
-        this.expiringCredentials = expiringCredentials;
+        this.security = security;
         this.hypervisorFailure = node::hypervisorFailure;
         this.survivor = survivor;
         seat.onChange(() -> {
@@ -195,8 +196,13 @@ final class AgentAccess implements ClusterAccess {
     }
 
     private GetStatusResponse picture(ClusterView view) {
-        return StatusResponses.of(view, states::since, validations.of(view), expiringCredentials.get())
-                .setCluster(cluster)
+        GetStatusResponse.Builder status = StatusResponses.of(
+                view,
+                states::since,
+                validations.of(view),
+                security.map(AgentTls::expiringCredentials).orElse(List.of()));
+        security.ifPresent(tls -> MissedReplacements.correct(status, tls::hasMissedReplacement));
+        return status.setCluster(cluster)
                 .setCoordinator(self.value())
                 .addAllOpenNodes(TlsProbe.openNodes(view))
                 .setAnsweredBy(self.value())

@@ -161,6 +161,10 @@ final class AgentTls implements AutoCloseable {
         return credentials.problems();
     }
 
+    boolean hasMissedReplacement(NodeId node) {
+        return tls.keys().ledger().hasMissedReplacement(node.value(), tls.keys().trusted());
+    }
+
     ProbeStatus probe() {
         return probe;
     }

@@ -88,8 +88,11 @@ public record CertificateAuthority(CertifiedKey root) {
 
     /** Goes by the serial number, and so is false for what releases up to 0.5.0 have issued. */
     public boolean hasIssued(CertificateLedger.Line line) {
-        return issuerBits(new BigInteger(line.serial(), 16))
-                .equals(issuerBits(root.certificate().getSerialNumber()));
+        return hasIssued(root.certificate(), line);
+    }
+
+    static boolean hasIssued(X509Certificate root, CertificateLedger.Line line) {
+        return issuerBits(new BigInteger(line.serial(), 16)).equals(issuerBits(root.getSerialNumber()));
     }
 
     private static BigInteger issuerBits(BigInteger serial) {

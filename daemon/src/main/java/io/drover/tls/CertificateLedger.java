@@ -51,6 +51,9 @@ public final class CertificateLedger {
     /** What the role of a login begins with. */
     private static final String LOGIN = "login:";
 
+    /** The role in the line of an authority that was replaced. */
+    private static final String REPLACED_AUTHORITY = "authority";
+
     private static final int SERIAL_DIGITS_MAX = 40;
 
     /** So many digits of a login's serial number come from its secret. The others may stand for a certificate. */
@@ -283,13 +286,23 @@ public final class CertificateLedger {
                 .collect(Collectors.toMap(
                         Line::name, Line::expires, BinaryOperator.maxBy(Comparator.<Instant>naturalOrder())));
         return Stream.concat(
-                        Stream.of(new Line(old.serial(), true, old.root().expires(), "authority", "replaced CA")),
+                        Stream.of(
+                                new Line(old.serial(), true, old.root().expires(), REPLACED_AUTHORITY, "replaced CA")),
                         lines.values().stream()
                                 .filter(line -> !next.hasIssued(line))
                                 .filter(line -> !line.isOfNode()
                                         || !line.expires().isAfter(renewed.getOrDefault(line.name(), Instant.MIN)))
                                 .map(Line::revoked))
                 .toList();
+    }
+
+    /** Returns whether an authority was replaced, and no certificate of the node is from one of those that are trusted now. */
+    public boolean hasMissedReplacement(String node, List<X509Certificate> trusted) {
+        return lines.values().stream().anyMatch(line -> line.role().equals(REPLACED_AUTHORITY))
+                && lines.values().stream()
+                        .filter(line -> line.isOfNode() && line.name().equals(node))
+                        .noneMatch(
+                                line -> trusted.stream().anyMatch(root -> CertificateAuthority.hasIssued(root, line)));
     }
 
     public boolean isRevoked(X509Certificate certificate) {

@@ -33,11 +33,13 @@ import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
 import java.net.http.HttpResponse;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.security.GeneralSecurityException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -118,7 +120,9 @@ class ReplacedCaLabTest {
                                 List.of("status"))
                         .err())
                 .contains("if the cluster's CA was replaced");
+        assertZooKeeperRests(List.of("node1", "node2"));
         bringBackTheAbsentHost();
+        assertZooKeeperRests(HypervCluster.NODES);
         assertThat(stateChanges()).as(cluster::story).isEqualTo(stateChanges);
         cluster.run("vm migrate vm1 --to " + ABSENT + " --wait");
         cluster.awaitTruth("vm1", "restarts 0 hosts HV1>HV3");
@@ -146,7 +150,34 @@ class ReplacedCaLabTest {
                 .allMatch(node -> cluster.leaseEnd(node).isAfter(end.plus(LEASE))));
     }
 
+    /** The servers check each other's certificates every five seconds. Leases measure out several of those checks. */
+    private void assertZooKeeperRests(List<String> nodes) throws Exception {
+        cluster.until(
+                () -> assertThat(json("status").path("coordinator").asText()).isIn(nodes));
+        JsonNode epoch = json("status").required("epoch");
+        List<String> disconnections = disconnections(nodes);
+        Instant end = Instant.now().plus(TlsKeys.RELOAD_EVERY.multipliedBy(4));
+
+        cluster.until(
+                () -> assertThat(nodes).allMatch(node -> cluster.leaseEnd(node).isAfter(end.plus(LEASE))));
+
+        assertThat(disconnections(nodes)).isEqualTo(disconnections);
+        assertThat(json("status").required("epoch")).as(cluster::story).isEqualTo(epoch);
+    }
+
+    private List<String> disconnections(List<String> nodes) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (String node : nodes) {
+            lines.addAll(Files.readAllLines(
+                    cluster.dataFolder(node).resolve("zookeeper/server.log"), StandardCharsets.ISO_8859_1));
+        }
+        return lines.stream().filter(line -> line.contains("is disconnected")).toList();
+    }
+
     private void bringBackTheAbsentHost() throws Exception {
+        assertThat(json("status").required("toDo").toString())
+                .contains("drover node token " + ABSENT, "drover certs rejoin TOKEN")
+                .doesNotContain("by itself");
         cluster.revive(ABSENT);
         String address =
                 ConfigFile.read(cluster.configOf(ABSENT)).advertisedGrpc().toString();

@@ -8,6 +8,7 @@ import io.drover.cli.local.ClusterPoller;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.Durations;
 import io.drover.cli.shell.ExitCode;
+import io.drover.model.problem.FaultCatalog;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.proto.v1.ReplaceAuthorityRequest;
 import io.drover.proto.v1.ReplaceAuthorityResponse;
@@ -206,8 +207,7 @@ final class ReplaceCaCommand extends WriteCommand {
                 .distinct()
                 .forEach(lines::add);
         done.getAbsentNodesList()
-                .forEach(node -> lines.add("to do when " + node + " is back: run 'drover node token " + node
-                        + "' here, and 'drover certs rejoin TOKEN --config FILE' there"));
+                .forEach(node -> lines.add("to do when " + node + " is back: " + FaultCatalog.rejoin(node)));
         lines.add("to do if browsers trust the old CA: replace it with tls/ca.pem");
         return lines;
     }

@@ -4,6 +4,7 @@ import io.drover.model.Labelled;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.Severity;
+import io.drover.model.text.Summaries;
 import java.util.List;
 import java.util.regex.Pattern;
 
@@ -79,6 +80,11 @@ public record Fault(
     /** Whether VMs are down, are about to be, or would not be restarted. */
     public boolean isCritical() {
         return severity() == Severity.ERROR;
+    }
+
+    /** Returns the name of the host that a fault of a node, or the news of a failover, is about. */
+    public String host() {
+        return kind == FaultKind.FAILOVER ? Summaries.names(nodes) : subject;
     }
 
     /** Identifies the fault for as long as it lasts. Has no control characters. */

@@ -404,6 +404,12 @@ public final class FaultCatalog {
         return "restart the agent; or switch the host off, then: drover node confirm-dead " + node + " --reason TEXT";
     }
 
+    /** Says how a host gets a CA that was replaced while it was down. */
+    public static String rejoin(String node) {
+        return "run 'drover node token " + node
+                + "' on a working host, and 'drover certs rejoin TOKEN --config FILE' on " + node;
+    }
+
     /** Says how to recover the replicated VMs of a host that is lost. */
     public static String failOverReplicas(String node) {
         return "recover its VMs from their replicas: drover replica failover --node " + node;
@@ -426,10 +432,9 @@ public final class FaultCatalog {
             case ARM -> "when the work is done, resume automatic failover: drover arm";
             case RESTART_AGENT -> restartAgent(subject);
             case START_HOST -> "start the host and its agent; it rejoins by itself";
-            case FAIL_OVER_REPLICAS ->
-                "start the host and its agent; if it is lost, "
-                        + failOverReplicas(
-                                fault.kind() == FaultKind.FAILOVER ? Summaries.names(fault.nodes()) : subject);
+            case REJOIN_HOST ->
+                "start the host and its agent; it has missed the replacement of the CA, so " + rejoin(fault.host());
+            case FAIL_OVER_REPLICAS -> "start the host and its agent; if it is lost, " + failOverReplicas(fault.host());
             case KEEP_OLD_COPIES_OFF ->
                 "Hyper-V may start the old copies of VMs that have failed over, so " + KEEP_OLD_COPIES_OFF;
             case CHECK_HOST ->

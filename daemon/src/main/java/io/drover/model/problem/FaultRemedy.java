@@ -62,6 +62,8 @@ public enum FaultRemedy implements Labelled {
 
     /** Start the host and its agent. */
     START_HOST,
+    /** Start the host and its agent, and give it the CA that has replaced its own. */
+    REJOIN_HOST,
     /** Start the host, or else fail its VMs over to their replicas. */
     FAIL_OVER_REPLICAS,
     /** Start the host without its network, because Hyper-V may start the old copies of VMs that have failed over. */

@@ -51,6 +51,7 @@ const BY_KIND = {
 const IN_SIGHT = {
   restart_agent: "Restart its agent, or switch the host off and confirm that it is off.",
   start_host: "Start the host. It rejoins the cluster automatically.",
+  rejoin_host: "Start the host. It has missed the replacement of the CA, and needs a token and drover certs rejoin.",
   fail_over_replicas: "Start the host. If it is lost, fail its VMs over to their replicas.",
   keep_old_copies_off: "Disconnect the host before you start it: Hyper-V may start the old copies of VMs that have failed over.",
   check_host: "Check the host's power, network and agent.",

@@ -4,6 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.model.NodeId;
+import io.drover.model.problem.FailoverOutcome;
+import io.drover.model.problem.Fault;
+import io.drover.model.problem.FaultCatalog;
+import io.drover.model.problem.FaultKind;
+import io.drover.model.problem.FaultRemedy;
+import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.AccessServiceGrpc;
 import io.drover.proto.v1.AdvanceAuthorityRequest;
 import io.drover.proto.v1.AdvanceAuthorityResponse;
@@ -250,6 +257,49 @@ class AuthorityReplacementTest {
         assertAllAcceptEachOther();
         status.getNodesBuilder(2).setState(NodeState.NODE_STATE_UP);
         assertFinishes();
+    }
+
+    @Test
+    void theStatusSaysHowANodeReturnsThatWasAbsent() throws Exception {
+        for (Host host : hosts.values()) {
+            host.certificates.renew();
+            tellFirstHost(host);
+        }
+        status.getNodesBuilder(2).setState(NodeState.NODE_STATE_DOWN);
+        request.addAbsentNodes("hv3");
+        assertThat(remediesWhileDown("hv3")).containsOnly(FaultRemedy.START_HOST);
+
+        assertThat(call(host(1), 6).getStage()).isEqualTo(AuthorityStage.AUTHORITY_STAGE_FINISHED);
+        tellFirstHost(host(2));
+
+        assertThat(remediesWhileDown("hv2")).containsOnly(FaultRemedy.START_HOST);
+        assertThat(remediesWhileDown("hv3")).containsOnly(FaultRemedy.REJOIN_HOST);
+
+        NodeCertificates inviting = host(1).certificates;
+        host(3).folder
+                .catchUp(inviting.authority(), Optional.empty(), inviting.keys().ledger());
+        host(3).certificates.refresh();
+        tellFirstHost(host(3));
+
+        assertThat(remediesWhileDown("hv3")).containsOnly(FaultRemedy.START_HOST);
+    }
+
+    private void tellFirstHost(Host other) throws IOException {
+        host(1).certificates.merge(other.certificates.keys().ledger().lines().values());
+    }
+
+    /** Returns the remedies of the node's problem and of the news of its failover, as the first host gives them. */
+    private List<FaultRemedy> remediesWhileDown(String name) {
+        NodeId node = new NodeId(name);
+        GetStatusResponse.Builder shown = GetStatusResponse.newBuilder();
+        FaultMessages.setProblems(
+                shown,
+                List.of(FaultCatalog.ofNode(FaultKind.NODE_DOWN, node, io.drover.model.node.NodeState.DOWN, "")
+                        .withRemedy(FaultRemedy.START_HOST)));
+        FaultMessages.setNews(shown, List.of(FaultCatalog.failover(node, true, now, FailoverOutcome.NONE)));
+        TlsKeys keys = host(1).certificates.keys();
+        MissedReplacements.correct(shown, each -> keys.ledger().hasMissedReplacement(each.value(), keys.trusted()));
+        return FaultMessages.all(shown).stream().map(Fault::remedy).toList();
     }
 
     @Test
