@@ -11,10 +11,12 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ObserverReport;
+import io.drover.model.report.ProbeTrial;
 import io.drover.proto.v1.ReportResponse;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -27,13 +29,17 @@ final class FencingCodec {
         var message =
                 io.drover.proto.v1.ObserverReport.newBuilder().addAllEndpoints(NodeCodec.toProto(report.endpoints()));
         report.hosts().forEach((node, found) -> message.putHosts(node.value(), toProto(found)));
+        report.unanswered().forEach(node -> message.addUnanswered(node.value()));
         return message.build();
     }
 
     static ObserverReport fromProto(io.drover.proto.v1.ObserverReport message) {
         Map<NodeId, HostObservation> hosts = new HashMap<>();
         message.getHostsMap().forEach((node, found) -> hosts.put(new NodeId(node), fromProto(found)));
-        return new ObserverReport(NodeCodec.fromProto(message.getEndpointsList()), hosts);
+        return new ObserverReport(
+                NodeCodec.fromProto(message.getEndpointsList()),
+                hosts,
+                message.getUnansweredList().stream().map(NodeId::new).collect(Collectors.toSet()));
     }
 
     private static io.drover.proto.v1.HostObservation toProto(HostObservation found) {
@@ -74,6 +80,20 @@ final class FencingCodec {
                 NodeCodec.fromProto(message.getEndpointsList()),
                 message.getVmsList().stream().map(VmCodec::fromProto).toList(),
                 message.getWantedList().stream().map(VmId::new).collect(Collectors.toSet()));
+    }
+
+    static io.drover.proto.v1.ProbeTrial toProto(ProbeTrial trial) {
+        return io.drover.proto.v1.ProbeTrial.newBuilder()
+                .setNode(trial.node().value())
+                .addAllEndpoints(NodeCodec.toProto(trial.endpoints()))
+                .build();
+    }
+
+    static Optional<ProbeTrial> trial(ReportResponse message) {
+        return Optional.of(message.getProbeTrial())
+                .filter(unused -> message.hasProbeTrial())
+                .map(trial ->
+                        new ProbeTrial(new NodeId(trial.getNode()), NodeCodec.fromProto(trial.getEndpointsList())));
     }
 
     /** Adds an order in the form that its recipient understands. */

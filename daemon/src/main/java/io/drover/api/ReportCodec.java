@@ -49,6 +49,7 @@ public final class ReportCodec {
     static ReportResponse.Builder toProto(NodeOrders orders) {
         ReportResponse.Builder message = ReportResponse.newBuilder();
         orders.windows().map(WindowsCodec::toProto).ifPresent(message::setWindowsOrder);
+        orders.trial().map(FencingCodec::toProto).ifPresent(message::setProbeTrial);
         orders.shares()
                 .forEach((share, disks) ->
                         message.addShareSamplesBuilder().setShare(share).addAllDisks(disks));
@@ -93,7 +94,8 @@ public final class ReportCodec {
                 identifiers,
                 response.getReplicaOrdersList().stream()
                         .flatMap(order -> ReplicationCodec.fromProto(order).stream())
-                        .toList());
+                        .toList(),
+                FencingCodec.trial(response));
     }
 
     private static Cancellation toProto(CancelOrder order) {

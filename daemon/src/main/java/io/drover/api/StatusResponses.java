@@ -7,6 +7,7 @@ import io.drover.coordination.codec.TraitsCodec;
 import io.drover.coordination.codec.VmCodec;
 import io.drover.engine.coordinator.status.Advice;
 import io.drover.engine.coordinator.status.Arrivals;
+import io.drover.engine.coordinator.status.BlockedProbes;
 import io.drover.engine.coordinator.status.Diagnosis;
 import io.drover.engine.coordinator.status.Explanation;
 import io.drover.engine.coordinator.status.FailoverAdvice;
@@ -222,6 +223,7 @@ public final class StatusResponses {
                 .setFencing(Enums.FENCING_STATE.toProto(node.record().fencing()))
                 .setFencingProof(node.record().fencingProof())
                 .setDepartures(node.record().departures().size())
+                .addAllBlockedProbes(BlockedProbes.addressesOf(node, view))
                 .setDrainOperation(
                         node.record().drainOperation().map(Object::toString).orElse(""));
         view.vms().on(node.id()).stream()

@@ -11,6 +11,7 @@ import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
 import io.drover.model.report.ObserverReport;
+import io.drover.model.report.ProbeTrial;
 import io.drover.model.vm.VmSpec;
 import io.drover.proto.v1.ReportResponse;
 import java.util.List;
@@ -28,10 +29,22 @@ class FencingCodecTest {
         ObservationOrder order = new ObservationOrder(NODE, 3, ENDPOINTS, List.of(VmSpec.of(DB, 1L << 30)), Set.of(DB));
         ObserverReport report = new ObserverReport(
                 ENDPOINTS,
-                Map.of(NODE, new HostObservation(3, EndpointAnswer.RECENT, Set.of("/vms"), Map.of(DB, DiskUse.OPEN))));
+                Map.of(NODE, new HostObservation(3, EndpointAnswer.RECENT, Set.of("/vms"), Map.of(DB, DiskUse.OPEN))),
+                Set.of(NODE));
 
         assertThat(FencingCodec.fromProto(FencingCodec.toProto(order))).isEqualTo(order);
         assertThat(FencingCodec.fromProto(FencingCodec.toProto(report))).isEqualTo(report);
+    }
+
+    @Test
+    void aTrialSurvivesTheWireAndAnOlderCoordinatorOffersNone() {
+        ProbeTrial trial = new ProbeTrial(NODE, ENDPOINTS);
+
+        assertThat(FencingCodec.trial(ReportResponse.newBuilder()
+                        .setProbeTrial(FencingCodec.toProto(trial))
+                        .build()))
+                .contains(trial);
+        assertThat(FencingCodec.trial(ReportResponse.getDefaultInstance())).isEmpty();
     }
 
     @Test

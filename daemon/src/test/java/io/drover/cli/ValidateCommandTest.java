@@ -45,6 +45,21 @@ class ValidateCommandTest {
         Golden.assertOutput("validate.json", succeed(status(), "validate", "a", "-o", "json"));
     }
 
+    /** A voter of an earlier release never reports such a failure. */
+    @Test
+    void blockedProbesAreAWarningOnceEveryOtherVoterHasTried() throws IOException {
+        cluster.run(vm("a"));
+        cluster.blockProbesFrom("hv1");
+        assertThat(succeed(status(), "validate")).doesNotContain("signs of life");
+
+        cluster.blockProbesFrom("hv3");
+
+        assertThat(succeed(status(), "validate"))
+                .containsOnlyOnce("no voter can see")
+                .contains("signs of life of hv2", "no answer at smb://hv2:445", "allow TCP port 445 from all nodes");
+        assertThat(succeed(status(), "validate", "-o", "json")).contains("blockedProbes", "smb://hv2:445");
+    }
+
     @Test
     void aNamedVmGetsOnlyItsOwnAdvice() throws IOException {
         cluster.run(vm("a"), vm("b").withDisks(List.of(new DiskSpec("\\\\nas1\\vms\\b.vhdx", "vhdx"))));

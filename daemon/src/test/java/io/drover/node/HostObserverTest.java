@@ -10,11 +10,13 @@ import io.drover.model.report.DiskUse;
 import io.drover.model.report.EndpointAnswer;
 import io.drover.model.report.HostObservation;
 import io.drover.model.report.ObservationOrder;
+import io.drover.model.report.ProbeTrial;
 import io.drover.model.settings.ClusterSettings;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import io.drover.node.port.HostProbes;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -36,6 +38,7 @@ class HostObserverTest {
     private CompletableFuture<DiskUse> use = CompletableFuture.completedFuture(DiskUse.OPEN);
     private Set<VmId> wanted = Set.of();
     private int requests;
+    private final List<String> probed = new ArrayList<>();
 
     private final ShareChecks shares = new ShareChecks(loop, new EmptyHost(0) {
         @Override
@@ -52,6 +55,7 @@ class HostObserverTest {
 
         @Override
         public CompletionStage<Optional<String>> identify(String address) {
+            probed.add(address);
             return CompletableFuture.completedStage(identity);
         }
 
@@ -82,6 +86,26 @@ class HostObserverTest {
     private void checkShare() {
         shares.check(Map.of(SHARE, List.of(SHARE + "\\db.vhdx")), List.of());
         loop.pass(Duration.ofSeconds(1));
+    }
+
+    @Test
+    void aRunningHostIsProbedRarelyAndOnlyUntilItAnswersAndThatIsNoEvidence() {
+        identity = Optional.of("own");
+        ProbeTrial trial = new ProbeTrial(
+                SILENT,
+                List.of(
+                        new HostEndpoint("smb://a", "other"),
+                        new HostEndpoint("smb://b", "own"),
+                        new HostEndpoint("smb://c", "own")));
+
+        for (int second = 0; second < 400; second++) {
+            observer.offer(trial);
+            loop.pass(Duration.ofSeconds(1));
+        }
+
+        assertThat(probed).containsExactly("smb://a", "smb://b", "smb://a", "smb://b");
+        assertThat(observer.report().unanswered()).isEmpty();
+        assertThat(observer.report().hosts()).isEmpty();
     }
 
     @Test

@@ -91,6 +91,9 @@ public sealed interface Act {
     /** A firewall or another machine begins or ceases to answer at a host's addresses whenever the host does not. */
     record Impostor(NodeId node, boolean answers) implements Act {}
 
+    /** A firewall begins or ceases to keep probes from a host. The traffic of its agent passes. */
+    record Firewall(NodeId node, boolean blocks) implements Act {}
+
     /** A host is suspended with everything on it, or wakes up. */
     record Sleep(NodeId node, boolean isAsleep) implements Act {}
 

@@ -228,6 +228,8 @@ public final class Stage {
             world.network().cutFromStore(number(link.node()), !link.isUp());
         } else if (act instanceof Act.Impostor impostor) {
             machine(impostor.node()).impostor(impostor.answers());
+        } else if (act instanceof Act.Firewall firewall) {
+            machine(firewall.node()).firewall(firewall.blocks());
         } else if (act instanceof Act.Heal) {
             world.network().heal();
         } else {

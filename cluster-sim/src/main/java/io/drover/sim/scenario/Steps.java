@@ -92,6 +92,7 @@ final class Steps {
         add("thawGuard", Act.ThawGuard.class, node);
         add("blueScreen", Act.BlueScreen.class, node);
         add("impostor", Act.Impostor.class, node, Field.required("answers", ValueKind.TRUTH));
+        add("firewall", Act.Firewall.class, node, Field.required("blocks", ValueKind.TRUTH));
         add("hangNextCall", Act.HangNextCall.class, node, Field.optional("for", ScenarioValues.MOMENT, FREEZE));
         add("slowToStop", Act.SlowToStop.class, node, time("pause"), time("turnOff"), Field.flag("sudden"));
         add("queueCalls", Act.QueueCalls.class, node, Field.required("atOnce", ValueKind.integer(0, 64)), time("each"));

@@ -40,9 +40,10 @@ record AgentHostProbes(SimCluster cluster, Machine machine) implements HostProbe
                 ? cluster.world().network()
                 : cluster.world().secondNetwork();
         Machine host = cluster.machine(new NodeId(address.substring(address.lastIndexOf('/') + 1)));
-        Optional<String> identity = host.isAwake() && network.connects(machine.number(), host.number())
-                ? Optional.of(identityOf(host))
-                : Optional.of("another server").filter(unused -> host.hasImpostor());
+        Optional<String> identity =
+                host.isAwake() && !host.hasFirewall() && network.connects(machine.number(), host.number())
+                        ? Optional.of(identityOf(host))
+                        : Optional.of("another server").filter(unused -> host.hasImpostor());
         CompletableFuture<Optional<String>> answer = new CompletableFuture<>();
         machine.agent().after(identity.isPresent() ? ANSWER_NANOS : TIMEOUT_NANOS, () -> answer.complete(identity));
         return answer;

@@ -67,6 +67,7 @@ public final class Machine {
     private boolean isRebooting;
     private boolean isShuttingDown;
     private boolean hasImpostor;
+    private boolean hasFirewall;
     private long unguardedUntil;
 
     private boolean hasStorage = true;
@@ -215,6 +216,15 @@ public final class Machine {
 
     public void impostor(boolean answers) {
         hasImpostor = answers;
+    }
+
+    /** Returns whether a firewall keeps probes from this host. */
+    public boolean hasFirewall() {
+        return hasFirewall;
+    }
+
+    public void firewall(boolean blocks) {
+        hasFirewall = blocks;
     }
 
     /** Kills the guard so that it can be replaced. */

@@ -25,6 +25,8 @@ import io.drover.model.problem.Fault;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.ObstacleKind;
 import io.drover.model.text.NameOrder;
+import io.drover.model.text.Printable;
+import io.drover.model.text.Summaries;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.platform.messages.VmHosts;
 import io.drover.proto.v1.Care;
@@ -45,6 +47,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Parameters;
 
@@ -57,7 +60,7 @@ import picocli.CommandLine.Parameters;
             "Also estimates each VM's failover time, and suggests how to shorten it."
                     + " Suggestions do not affect the exit code.",
             "For Hyper-V hosts, also shows the last test failover, the state of Hyper-V Replica,"
-                    + " and which VMs could be recovered from their replicas.",
+                    + " and which VMs could be recovered from their replicas. Warns if no voter can see a running host's signs of life.",
             "Exit code 1: a highly available VM cannot fail over, a host cannot be drained, a"
                     + " fencing device fails its test, replication is failing or unknown, a Windows failover cluster has a problem, or no VM would"
                     + " start after a power failure."
@@ -170,8 +173,11 @@ public final class ValidateCommand extends BaseCommand.Client {
             }
         }
         ArrayNode ofHosts = tree.putArray("nodes");
-        hosts.forEach(
-                host -> ofHosts.addObject().put("name", host.getName()).set("drain", ProtoJson.tree(host.getDrain())));
+        for (NodeStatus host : hosts) {
+            ObjectNode entry = ofHosts.addObject().put("name", host.getName());
+            entry.set("drain", ProtoJson.tree(host.getDrain()));
+            host.getBlockedProbesList().forEach(entry.putArray("blockedProbes")::add);
+        }
         problems.forEach(tree.putArray("problems")::add);
         tree.set("rehearsals", ProtoJson.array(rehearsals));
         tree.set("advice", ProtoJson.array(advice));
@@ -236,8 +242,28 @@ public final class ValidateCommand extends BaseCommand.Client {
                 program().surroundings().zone(),
                 program().printer().colours()));
         lines.addAll(EstimateView.lines(vms, advice, program().printer().colours()));
+        hosts.stream()
+                .filter(host -> host.getBlockedProbesCount() > 0)
+                .forEach(host -> lines.addAll(blockedProbes(host)));
         problems.forEach(problem -> lines.addAll(List.of("", problem)));
         return lines;
+    }
+
+    private static List<String> blockedProbes(NodeStatus host) {
+        List<String> addresses = host.getBlockedProbesList();
+        String ports = addresses.stream()
+                .map(address -> address.substring(address.lastIndexOf(':') + 1))
+                .distinct()
+                .collect(Collectors.joining(" or "));
+        return Stream.of(
+                        "",
+                        "warning: no voter can see the signs of life of " + host.getName()
+                                + ", so it would look dead if its agent stopped",
+                        "  no answer at " + Summaries.names(addresses),
+                        "  to do: allow TCP port " + ports + " from all nodes, including witnesses, to "
+                                + host.getName())
+                .map(Printable::line)
+                .toList();
     }
 
     private static Table.Cell answer(Outlook outlook, String yes) {

@@ -4,6 +4,7 @@ import io.drover.engine.coordinator.requests.GuestNames;
 import io.drover.model.VmId;
 import io.drover.model.report.ClosingOrder;
 import io.drover.model.report.ObservationOrder;
+import io.drover.model.report.ProbeTrial;
 import io.drover.model.report.ReplicaOrder;
 import io.drover.model.windows.WindowsOrder;
 import java.util.Collections;
@@ -31,6 +32,7 @@ import java.util.TreeSet;
  * @param resumes the node's paused guests that an operator has asked to start
  * @param identifiers which guest each of these names means; see {@link GuestNames}
  * @param replicas what to do with its copies of replicated VMs
+ * @param trial a running host that it may probe
  */
 public record NodeOrders(
         List<CancelOrder> cancellations,
@@ -45,7 +47,8 @@ public record NodeOrders(
         List<VmId> resets,
         List<VmId> resumes,
         Map<VmId, String> identifiers,
-        List<ReplicaOrder> replicas) {
+        List<ReplicaOrder> replicas,
+        Optional<ProbeTrial> trial) {
     public static final NodeOrders NONE = new NodeOrders(
             List.of(),
             new TreeSet<>(),
@@ -59,7 +62,8 @@ public record NodeOrders(
             List.of(),
             List.of(),
             Map.of(),
-            List.of());
+            List.of(),
+            Optional.empty());
 
     public NodeOrders {
         cancellations = List.copyOf(cancellations);

@@ -18,6 +18,7 @@ import io.drover.engine.coordinator.requests.Request;
 import io.drover.engine.coordinator.round.Proposal;
 import io.drover.engine.coordinator.scheduling.operations.WindowsDrains;
 import io.drover.engine.coordinator.scheduling.targets.StartOrder;
+import io.drover.engine.coordinator.status.BlockedProbes;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
@@ -292,7 +293,8 @@ public final class CoordinatorSeat implements Election.Listener {
                 GuestResets.due(view, report),
                 ResumeOrders.due(view, report),
                 GuestNames.orders(mirror.records().vms(), waiting, report),
-                mirror.records().replicaOrders(report));
+                mirror.records().replicaOrders(report),
+                BlockedProbes.trialFor(report, heard.byNode(), instant()));
     }
 
     private boolean isWitness(NodeId node) {

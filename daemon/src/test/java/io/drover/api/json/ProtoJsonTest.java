@@ -22,7 +22,7 @@ class ProtoJsonTest {
                         + "\"httpAddress\":\"\",\"version\":\"\",\"drainOperation\":\"\",\"migrationsRunning\":0,"
                         + "\"reason\":\"\",\"actor\":\"\",\"voter\":false,\"witness\":false,\"fencingProof\":\"\","
                         + "\"departures\":0,\"closedFor\":[],\"otherVms\":[],\"shares\":[],\"switches\":[],\"faults\":[],"
-                        + "\"remainingVms\":[]}");
+                        + "\"remainingVms\":[],\"blockedProbes\":[]}");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator;
 
+import io.drover.model.NodeId;
 import io.drover.model.node.HostEndpoint;
 import io.drover.model.report.DiskUse;
 import io.drover.model.report.EndpointAnswer;
@@ -21,6 +22,7 @@ public final class FakeObserver {
     private final FakeHost host;
     private List<HostEndpoint> endpoints = List.of();
     private List<ObservationOrder> orders = List.of();
+    private Set<NodeId> unanswered = Set.of();
 
     FakeObserver(ClusterModel cluster, FakeHost host) {
         this.cluster = cluster;
@@ -29,7 +31,12 @@ public final class FakeObserver {
 
     /** Lets other nodes probe this host, which answers while it has power and a network. */
     public void publishEndpoint() {
-        endpoints = List.of(new HostEndpoint("smb://" + host.id(), "guid-" + host.id()));
+        endpoints = List.of(new HostEndpoint("smb://" + host.id() + ":445", "guid-" + host.id()));
+    }
+
+    /** Reports that its trials of a running host get no answer. */
+    public void getsNoAnswerFrom(NodeId node) {
+        unanswered = Set.of(node);
     }
 
     void obey(List<ObservationOrder> next) {
@@ -38,7 +45,9 @@ public final class FakeObserver {
 
     ObserverReport report() {
         return new ObserverReport(
-                endpoints, orders.stream().collect(Collectors.toMap(ObservationOrder::node, this::observe)));
+                endpoints,
+                orders.stream().collect(Collectors.toMap(ObservationOrder::node, this::observe)),
+                unanswered);
     }
 
     private HostObservation observe(ObservationOrder order) {

@@ -3,6 +3,7 @@ package io.drover.engine.coordinator.status;
 import io.drover.engine.coordinator.ClusterModel;
 import io.drover.engine.coordinator.Specs;
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.model.NodeId;
 import io.drover.model.report.FailoverFacts;
 import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostAbilities;
@@ -55,6 +56,12 @@ public final class EstimatedCluster {
                         .withComputer(node.value())
                         .withShares(Map.of(SHARE, ShareReach.reachedIn(Duration.ofMillis(2))))
                         .withFailover(facts)));
+    }
+
+    /** Has a voter report that hv2 does not answer its probes. */
+    public void blockProbesFrom(String voter) {
+        model.host(new NodeId("hv2")).observer().publishEndpoint();
+        model.host(new NodeId(voter)).observer().getsNoAnswerFrom(new NodeId("hv2"));
     }
 
     void set(String name, String value) {

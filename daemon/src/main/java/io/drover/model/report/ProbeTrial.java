@@ -1,0 +1,16 @@
+package io.drover.model.report;
+
+import io.drover.model.NodeId;
+import io.drover.model.node.HostEndpoint;
+import java.util.List;
+
+/**
+ * Invites a voter to probe a host whose agent reports. The result is never evidence about that host.
+ *
+ * @param endpoints where the host can be probed
+ */
+public record ProbeTrial(NodeId node, List<HostEndpoint> endpoints) {
+    public ProbeTrial {
+        endpoints = List.copyOf(endpoints);
+    }
+}
