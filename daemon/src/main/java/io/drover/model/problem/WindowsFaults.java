@@ -18,13 +18,6 @@ import java.util.stream.Stream;
 public final class WindowsFaults {
     private WindowsFaults() {}
 
-    /** Returns all faults that one host can see, or those of a merged picture; none if the cluster does not answer. */
-    public static List<Fault> of(WindowsCluster cluster) {
-        Stream<Fault> ofNodes =
-                cluster.nodes().stream().filter(node -> node.state().isOut()).map(node -> nodeOut(cluster, node));
-        return Stream.concat(ofNodes, ofVolumesAndRoles(cluster).stream()).toList();
-    }
-
     /** Returns the fault of a node that is out. It affects the roles that the node still has, and names them. */
     public static Fault nodeOut(WindowsCluster cluster, WindowsCluster.Node node) {
         List<VmId> stranded = roles(cluster)

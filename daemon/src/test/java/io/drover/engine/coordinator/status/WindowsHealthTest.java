@@ -21,7 +21,6 @@ import io.drover.model.problem.FaultGroup;
 import io.drover.model.problem.FaultKind;
 import io.drover.model.problem.FaultRemedy;
 import io.drover.model.problem.FaultTitles;
-import io.drover.model.problem.WindowsFaults;
 import io.drover.model.vm.Vitals;
 import io.drover.model.windows.RoleState;
 import io.drover.model.windows.VolumeState;
@@ -85,9 +84,6 @@ class WindowsHealthTest {
                         tuple("windows_cluster_degraded/node HV4 of WIN", false, FaultRemedy.CHECK_WINDOWS_NODE),
                         tuple("windows_cluster_degraded/volume csv1 of WIN", true, FaultRemedy.CHECK_VOLUME),
                         tuple("windows_cluster_degraded/role r2 group of WIN", true, FaultRemedy.START_ROLE));
-        assertThat(WindowsFaults.of(windows.seenBy("HV1")))
-                .extracting(Fault::key)
-                .isEqualTo(keys());
     }
 
     @Test
