@@ -17,8 +17,6 @@ public record Holdup(Kind kind, String why) {
         QUORUM,
         /** The host is down, out of contact or shutting down. */
         HOST,
-        /** The Windows cluster refuses to pause the host. */
-        REFUSAL,
         /** The host's agent does not answer about a command. */
         AGENT,
         /** The host does not work again after the commands. */

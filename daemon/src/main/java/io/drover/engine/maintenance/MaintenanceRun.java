@@ -10,6 +10,7 @@ import java.util.Optional;
  * @param record the stored progress, as last seen
  * @param last the step that was decided last
  * @param failedCalls how many changes in a row the cluster has refused or not answered
+ * @param refusal why the Windows cluster refused to pause the host when its drain was last followed
  * @param turn empty until the leader has seen the cluster
  */
 @RecordBuilder
@@ -19,6 +20,7 @@ public record MaintenanceRun(
         MaintenanceStep last,
         int failedCalls,
         Optional<Waiting> waiting,
+        Optional<String> refusal,
         Optional<Turn> turn)
         implements MaintenanceRunBuilder.With {
 
@@ -32,6 +34,7 @@ public record MaintenanceRun(
 
     /** Takes up a new or an interrupted run, whose stored record names the leader as its runner. */
     public static MaintenanceRun of(MaintenanceTerms terms, Maintenance record) {
-        return new MaintenanceRun(terms, record, new MaintenanceStep.Wait(), 0, Optional.empty(), Optional.empty());
+        return new MaintenanceRun(
+                terms, record, new MaintenanceStep.Wait(), 0, Optional.empty(), Optional.empty(), Optional.empty());
     }
 }

@@ -221,15 +221,12 @@ public final class NextStep {
 
     /** The drain has its own deadline, so a refusal is only reported. */
     private MaintenanceStep follow(OperationId drain) {
-        Optional<Waiting> refused = host().windowsRefusal().map(why -> new Waiting(Kind.REFUSAL, 0, why));
-        boolean wasRefused =
-                run.waiting().filter(known -> known.kind() == Kind.REFUSAL).isPresent();
-        if (refused.isPresent() && !refused.equals(run.waiting())) {
-            notes.add(node() + ": waiting, because " + refused.get().reported());
-        } else if (refused.isEmpty() && wasRefused) {
-            notes.add(node() + ": draining");
+        Optional<String> refusal = host().windowsRefusal();
+        Optional<String> told = run.last() instanceof Follow ? run.refusal() : Optional.empty();
+        if (!refusal.equals(told)) {
+            notes.add(node() + refusal.map(why -> ": waiting, because " + why).orElse(": draining"));
         }
-        run = run.withWaiting(refused);
+        run = run.withRefusal(refusal).withWaiting(Optional.empty());
         return new Follow(drain);
     }
 
@@ -376,7 +373,7 @@ public final class NextStep {
         return switch (holdup.kind()) {
             case COORDINATOR -> new End(Ending.CALL_FAILED, holdup.why());
             case ADMINISTRATOR, CAPACITY, QUORUM -> new End(Ending.HOST_IS_NEEDED, holdup.why());
-            case HOST, REFUSAL -> notDrained(holdup.why());
+            case HOST -> notDrained(holdup.why());
             case AGENT -> fail("the command has no result, because " + holdup.why() + "; it stays drained");
             case RETURN -> doesNotWork(holdup.why());
             case FAILBACK -> {
