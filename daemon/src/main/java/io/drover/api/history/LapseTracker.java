@@ -1,6 +1,7 @@
 package io.drover.api.history;
 
 import io.drover.engine.coordinator.view.ClusterView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.event.OutageCause;
@@ -53,9 +54,9 @@ final class LapseTracker {
         }
     }
 
-    void poll(VmRecord vm, ClusterView view, Instant now) {
+    void poll(VmRecord vm, ClusterView view, WindowsClusters windows, Instant now) {
         if (vm.spec().isRole()) {
-            pollRole(vm, view, now);
+            pollRole(vm, view, windows, now);
             return;
         }
         Optional<VmWork.Confirmation> confirmation = VmWork.confirmation(vm, view);
@@ -85,7 +86,7 @@ final class LapseTracker {
     }
 
     /** Windows moves and restarts a role without Drover, so the reports count for more than the record. */
-    private void pollRole(VmRecord vm, ClusterView view, Instant now) {
+    private void pollRole(VmRecord vm, ClusterView view, WindowsClusters windows, Instant now) {
         if (isFirst) {
             host = vm.phase().node().map(NodeId::value).orElse("");
         }
@@ -95,7 +96,7 @@ final class LapseTracker {
             change(OutageCause.HOST_LOST, host, false, now);
         } else if (confirmation.isEmpty() && (isFirst || lapse.isPresent() || isOverdue(now))) {
             // A shorter gap may be the end of a live migration, and Windows has yet to give its reason for any other.
-            OutageCause cause = RoleWork.lack(vm, view);
+            OutageCause cause = RoleWork.lack(vm, view, windows);
             change(cause, host, cause == OutageCause.UNSEEN && VmWork.isPresumedDown(vm, view), now);
         }
         confirmation.ifPresent(found -> confirmed(found.host(), now.minus(found.age())));

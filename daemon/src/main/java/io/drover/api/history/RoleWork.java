@@ -51,8 +51,7 @@ final class RoleWork {
     }
 
     /** Returns why a role has no confirmation. Its record takes any guest that is off for one that somebody has stopped. */
-    static OutageCause lack(VmRecord vm, ClusterView view) {
-        WindowsClusters windows = new WindowsClusters(view);
+    static OutageCause lack(VmRecord vm, ClusterView view, WindowsClusters windows) {
         Optional<WindowsCluster.Role> role = windows.role(vm.id());
         OutageCause byRecord = VmWork.lack(vm, view);
         if (role.isEmpty()) {

@@ -4,6 +4,7 @@ import com.google.protobuf.Timestamp;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -64,9 +65,10 @@ public final class Watcher {
         epoch = view.epoch();
         last = now;
         followMembers(view);
+        WindowsClusters windows = new WindowsClusters(view);
         view.vms()
                 .values()
-                .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).poll(vm, view, now));
+                .forEach(vm -> Objects.requireNonNull(vms.get(vm.id())).poll(vm, view, windows, now));
         requestLogs(view, isFirst);
         watch.setUntil(Times.toProto(now)).addAllLapses(ended).addAllRuns(received);
         ended.clear();

@@ -12,6 +12,7 @@ import io.drover.engine.coordinator.status.HealthChanges;
 import io.drover.engine.coordinator.status.VmStates;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.HealthFindings;
+import io.drover.engine.coordinator.view.WindowsClusters;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
@@ -166,8 +167,8 @@ class AvailabilityTest {
         ClusterView withoutReports = confirming.with().nodes(new TreeMap<>()).build();
         LapseTracker tracker = new LapseTracker(new VmId("web"), elected, false, ended::add);
 
-        tracker.poll(cluster.vm("web"), withoutReports, elected);
-        tracker.poll(cluster.vm("web"), confirming, elected.plusSeconds(4));
+        tracker.poll(cluster.vm("web"), withoutReports, new WindowsClusters(withoutReports), elected);
+        tracker.poll(cluster.vm("web"), confirming, new WindowsClusters(confirming), elected.plusSeconds(4));
 
         assertThat(ended).map(Lapse::getCause).containsExactly("unseen");
     }
@@ -185,8 +186,12 @@ class AvailabilityTest {
         VmFailure failure = VmFailure.failover(now, new NodeId("hv2"), before.generation());
         LapseTracker tracker = new LapseTracker(before.id(), now, false, ended -> {});
 
-        tracker.poll(before, withoutReports, now);
-        tracker.poll(isFailureRecorded ? after.withFailure(failure) : after, withoutReports, now.plusSeconds(1));
+        tracker.poll(before, withoutReports, new WindowsClusters(withoutReports), now);
+        tracker.poll(
+                isFailureRecorded ? after.withFailure(failure) : after,
+                withoutReports,
+                new WindowsClusters(withoutReports),
+                now.plusSeconds(1));
 
         assertThat(tracker.current(now.plusSeconds(2)).orElseThrow())
                 .extracting(Lapse::getCause, Lapse::getHost)

@@ -120,11 +120,12 @@ public record Validation(
         WhatIf losses = SpareCapacity.failovers(round);
         WhatIf moves = new WhatIf(round.hosts(), round.affinity(), node -> leaving(view, node), 0);
         FailoverEstimator estimator = new FailoverEstimator(view);
+        WindowsClusters windows = new WindowsClusters(view);
         Map<VmId, Outlook> failovers = new HashMap<>();
         Map<NodeId, Outlook> drains = new HashMap<>();
         for (NodeView node : view.nodes().values()) {
             if (!node.record().witness()) {
-                failovers.putAll(failovers(round, node.id(), losses, estimator));
+                failovers.putAll(failovers(round, node.id(), losses, estimator, windows));
                 drains.put(node.id(), drain(view, node, moves));
             }
         }
@@ -137,11 +138,17 @@ public record Validation(
         return vm.phase()
                 .node()
                 .filter(node -> view.node(node).isPresent())
-                .map(node -> failovers(round, node, SpareCapacity.failovers(round), new FailoverEstimator(view))
+                .map(node -> failovers(
+                                round,
+                                node,
+                                SpareCapacity.failovers(round),
+                                new FailoverEstimator(view),
+                                new WindowsClusters(view))
                         .get(vm.id()));
     }
 
-    private static Map<VmId, Outlook> failovers(Round round, NodeId node, WhatIf losses, FailoverEstimator estimator) {
+    private static Map<VmId, Outlook> failovers(
+            Round round, NodeId node, WhatIf losses, FailoverEstimator estimator, WindowsClusters windows) {
         Map<VmId, WhatIf.Prospect> prospects = losses.prospectsOn(
                 node,
                 new StartRounds(
@@ -177,16 +184,14 @@ public record Validation(
                 .forEach((vm, estimate) -> outlooks.computeIfPresent(vm, (unused, outlook) -> outlook.with(estimate)));
         List<VmRecord> roles = byIsRole.getOrDefault(true, List.of());
         if (!roles.isEmpty()) {
-            Outlook outlook = ofRoles(round.view(), node);
+            Outlook outlook = ofRoles(windows, round.view().node(node).orElseThrow());
             roles.forEach(role -> outlooks.put(role.id(), outlook));
         }
         return outlooks;
     }
 
     /** Windows needs neither Drover's quorum nor its consent. */
-    private static Outlook ofRoles(ClusterView view, NodeId node) {
-        WindowsClusters windows = new WindowsClusters(view);
-        NodeView host = view.node(node).orElseThrow();
+    private static Outlook ofRoles(WindowsClusters windows, NodeView host) {
         return windows.hasOtherNodeUp(host)
                 ? new Outlook(Finding.BY_WINDOWS, Optional.empty(), Optional.empty(), Optional.empty())
                 : Outlook.forbidden(Obstacles.noOtherWindowsNode());
