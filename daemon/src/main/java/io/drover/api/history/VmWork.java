@@ -5,6 +5,7 @@ import io.drover.engine.coordinator.scheduling.targets.ShutdownRules;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
+import io.drover.engine.coordinator.view.Reports;
 import io.drover.engine.coordinator.view.Suspicion;
 import io.drover.engine.coordinator.view.UpdatedHost;
 import io.drover.model.NodeId;
@@ -16,7 +17,6 @@ import io.drover.model.operation.Purpose;
 import io.drover.model.report.GuestReport;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
-import io.drover.model.vm.GuestWork;
 import io.drover.model.vm.OutsideAct;
 import io.drover.model.vm.Phase;
 import io.drover.model.vm.Vitals;
@@ -48,10 +48,7 @@ final class VmWork {
     static Optional<Confirmation> confirmation(VmRecord vm, NodeId id, ClusterView view) {
         return view.node(id)
                 .filter(host -> NodeStates.isHeard(host, view.now()))
-                .filter(host -> host.guest(vm.id())
-                        .filter(guest -> GuestWork.isWorking(
-                                guest.state(), host.abilities().vitalsOf(vm.spec(), guest)))
-                        .isPresent())
+                .filter(host -> Reports.isWorkingOn(host, vm))
                 .flatMap(NodeView::heard)
                 .filter(heard -> !heard.report().health().poll().unconfirmed().contains(vm.id()))
                 .map(heard -> new Confirmation(

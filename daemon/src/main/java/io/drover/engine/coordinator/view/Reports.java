@@ -39,10 +39,15 @@ public final class Reports {
     public static boolean isWorking(ClusterView view, VmRecord vm) {
         return vm.phase().nodes().stream()
                 .flatMap(node -> view.node(node).stream())
-                .anyMatch(host -> host.guest(vm.id())
-                        .filter(guest -> GuestWork.isWorking(
-                                guest.state(), host.abilities().vitalsOf(vm.spec(), guest)))
-                        .isPresent());
+                .anyMatch(host -> isWorkingOn(host, vm));
+    }
+
+    /** Like {@link #isWorking}, for the last report of one host. */
+    public static boolean isWorkingOn(NodeView host, VmRecord vm) {
+        return host.guest(vm.id())
+                .filter(guest ->
+                        GuestWork.isWorking(guest.state(), host.abilities().vitalsOf(vm.spec(), guest)))
+                .isPresent();
     }
 
     /** Whether a VM is paused on an owner that is in contact, and neither the lease nor its storage keeps it so. */
