@@ -185,8 +185,7 @@ final class Incidents {
                         .map(first -> first.getSubject() + " " + first.getText())
                         .orElse("a failure")
                 : "the cluster lost " + Summaries.names(lost);
-        String stopped = vms == 1 ? "1 VM stopped" : vms + " VMs stopped";
-        return what + "; " + (vms == 0 ? "no VM stopped" : stopped);
+        return what + "; " + (vms == 0 ? "no VM" : Summaries.count(vms, "VM")) + " stopped";
     }
 
     private static List<Outage> outages(Span span, List<Event> events) {

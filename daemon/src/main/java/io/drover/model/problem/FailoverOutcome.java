@@ -35,13 +35,14 @@ public record FailoverOutcome(
     static String text(FailoverOutcome vms, FailoverOutcome roles) {
         List<String> numbers = new ArrayList<>();
         if (!vms.equals(NONE) || roles.equals(NONE)) {
-            numbers.add(vms.running() + (vms.running() == 1 ? " VM" : " VMs") + " restarted");
+            numbers.add(Summaries.count(vms.running(), "VM") + " restarted");
             vms.others().forEach(part -> numbers.add(part.getValue().size() + " " + part.getKey()));
         }
         if (roles.running() > 0) {
-            numbers.add("Windows restarted " + roleCount(roles.running()));
+            numbers.add("Windows restarted " + Summaries.count(roles.running(), "role"));
         }
-        roles.others().forEach(part -> numbers.add(roleCount(part.getValue().size()) + " " + part.getKey()));
+        roles.others()
+                .forEach(part -> numbers.add(Summaries.count(part.getValue().size(), "role") + " " + part.getKey()));
 
         Map<String, List<VmId>> names = new LinkedHashMap<>();
         Stream<Map.Entry<String, List<VmId>>> byHost = Stream.of(vms, roles)
@@ -66,9 +67,5 @@ public record FailoverOutcome(
                         Map.entry("not started yet", starting),
                         Map.entry("in an unknown state", unknown))
                 .filter(part -> !part.getValue().isEmpty());
-    }
-
-    private static String roleCount(int count) {
-        return count + (count == 1 ? " role" : " roles");
     }
 }

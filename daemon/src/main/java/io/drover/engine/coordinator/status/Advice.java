@@ -53,7 +53,7 @@ public final class Advice {
                 .count();
         return count == 0
                 ? Optional.empty()
-                : Optional.of("the uptime of " + count + (count == 1 ? " role" : " roles")
+                : Optional.of("the uptime of " + Summaries.count(count, "role")
                         + " is not recorded; to monitor all roles, which Windows goes on managing: "
                         + FaultCatalog.MONITOR_ROLES);
     }
