@@ -135,12 +135,19 @@ public final class StoredStatus {
         for (NodeStatus.Builder shown : status.getNodesBuilderList()) {
             NodeView node = view.node(new NodeId(shown.getName())).orElseThrow();
             shown.setVoter(view.voters().members().contains(node.id()));
-            if (NodeStates.of(node, view) == NodeState.JOINING && hasJoined(node.record())) {
-                NodeState state = NodeStates.inContact(node.record(), view.now());
-                shown.setState(Enums.NODE_STATE.toProto(state)).setMessage(NodeMessages.of(node, state, view));
-            }
+            insteadOfJoining(node, view)
+                    .filter(unused -> hasJoined(node.record()))
+                    .ifPresent(state -> shown.setState(Enums.NODE_STATE.toProto(state))
+                            .setMessage(NodeMessages.of(node, state, view)));
         }
         return status;
+    }
+
+    /** Without a coordinator, a node in service seems to be joining. Returns its state by its record then. */
+    static Optional<NodeState> insteadOfJoining(NodeView node, ClusterView view) {
+        return NodeStates.of(node, view) == NodeState.JOINING
+                ? Optional.of(NodeStates.inContact(node.record(), view.now()))
+                : Optional.empty();
     }
 
     /** A coordinator stores the guests from a host's first report. */

@@ -5,7 +5,6 @@ import io.drover.engine.coordinator.failover.RoleNotes;
 import io.drover.engine.coordinator.round.Round;
 import io.drover.engine.coordinator.status.Validation;
 import io.drover.engine.coordinator.view.ClusterView;
-import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.model.NodeId;
 import io.drover.model.event.Reason;
@@ -21,7 +20,6 @@ import io.drover.model.windows.WindowsNodeState;
 import io.drover.model.windows.WindowsState;
 import io.drover.platform.messages.FaultMessages;
 import io.drover.proto.v1.GetStatusResponse;
-import io.drover.proto.v1.NodeState;
 import io.drover.proto.v1.NodeStatus;
 import java.time.Instant;
 import java.util.EnumSet;
@@ -81,7 +79,8 @@ public final class SurvivorStatus {
         if (own.windows().isEmpty()) {
             return;
         }
-        GetStatusResponse.Builder seen = StatusResponses.of(view(own, now), key -> Optional.empty(), Validation.NONE);
+        ClusterView view = view(own, now);
+        GetStatusResponse.Builder seen = StatusResponses.of(view, key -> Optional.empty(), Validation.NONE);
         List<NodeId> out = seen.getNodesList().stream()
                 .filter(node -> !node.getName().equals(own.node().value()) && isOut(node))
                 .map(node -> new NodeId(node.getName()))
@@ -103,7 +102,7 @@ public final class SurvivorStatus {
         seen.getNodesList().stream()
                 .filter(node -> node.getName().equals(own.node().value()) || isOut(node))
                 .forEach(node ->
-                        nodes.put(node.getName(), withStored(node, nodes.getOrDefault(node.getName(), node), now)));
+                        nodes.put(node.getName(), withStored(node, nodes.getOrDefault(node.getName(), node), view)));
         if (!out.isEmpty()) {
             // It is from before their loss.
             status.clearQuorum();
@@ -126,13 +125,12 @@ public final class SurvivorStatus {
                 && WindowsState.parse(state, WindowsNodeState.UNKNOWN).isOut();
     }
 
-    /** The records of VMs and voters are not kept here. This node has lost its lease with the quorum, and is not joining. */
-    private NodeStatus withStored(NodeStatus node, NodeStatus stored, Instant now) {
+    /** The records of VMs and voters are not kept here. */
+    private static NodeStatus withStored(NodeStatus node, NodeStatus stored, ClusterView view) {
         NodeStatus.Builder shown = node.toBuilder();
-        records.stream()
-                .filter(record -> record.id().value().equals(node.getName()))
-                .filter(unused -> node.getState() == NodeState.NODE_STATE_JOINING)
-                .forEach(record -> shown.setState(Enums.NODE_STATE.toProto(NodeStates.inContact(record, now))));
+        view.node(new NodeId(node.getName()))
+                .flatMap(known -> StoredStatus.insteadOfJoining(known, view))
+                .ifPresent(state -> shown.setState(Enums.NODE_STATE.toProto(state)));
         return shown.clearVms()
                 .addAllVms(stored.getVmsList())
                 .clearOtherVms()
