@@ -125,6 +125,8 @@ final class HypervBenchCluster implements AutoCloseable {
                                 .count()
                         == setup.vms());
         setStartSlots(FailoverPolicy.DEFAULTS.startsPerNode());
+        // The delay is all the time that a call takes.
+        control.ask("POST", "queue?calls=1&ms=0");
         control.ask("POST", "delay?ms=" + setup.delay().toMillis());
     }
 

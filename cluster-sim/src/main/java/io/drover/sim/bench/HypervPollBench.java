@@ -97,6 +97,7 @@ final class HypervPollBench extends Bench {
                 "--http",
                 "--basic",
                 "--speed=0.1",
+                "--call-ms=0",
                 "--storage=" + folder.resolve("hosts"),
                 "--output=json");
         builder.environment().put("CLASSPATH", System.getProperty("java.class.path"));

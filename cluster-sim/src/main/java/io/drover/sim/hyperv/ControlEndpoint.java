@@ -9,12 +9,12 @@ import io.drover.sim.hyperv.host.NextFailures;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.storage.Tick;
+import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.hyperv.wire.Listeners;
 import io.drover.sim.samba.SambaServer;
 import java.io.IOException;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -27,7 +27,8 @@ import java.util.stream.Collectors;
 /**
  * A loopback endpoint that injects faults into running hosts: {@code POST /misbehave?name=NAME[&host=HOST][&on=false]},
  * {@code POST /fail-next?host=HOST&work=WORK[&message=NUMBER][&hresult=0xHEX][&text=LINES]}, {@code POST
- * /delay?ms=N[&host=HOST]}, {@code POST /restart?host=HOST}, {@code /power-off} and {@code /power-on}. {@code GET
+ * /delay?ms=N[&host=HOST]} and likewise {@code /pause-time} and {@code /stop-time}, {@code POST
+ * /queue?calls=N&ms=N[&host=HOST]}, {@code POST /restart?host=HOST}, {@code /power-off} and {@code /power-on}. {@code GET
  * /truth} reports what the guests did and lost, {@code /calls} how many requests each host had, {@code /effort} what
  * they made it do, {@code /states} since when each VM is in its state, {@code /touches} who changed them, {@code
  * /roles} where a Windows cluster has its roles, and {@code /cluster/state} how it is. {@link EstateControls} has the other requests, except those for the
@@ -123,8 +124,13 @@ final class ControlEndpoint implements AutoCloseable {
             case "/misbehave" ->
                 misbehave(query.find("name").orElse(""), host, query.flag("on").orElse(true));
             case "/fail-next" -> failNext(query, host);
-            case "/delay" ->
-                named(host).forEach(each -> hosts.delay(each, Duration.ofMillis(Long.parseLong(query.text("ms")))));
+            case "/delay" -> named(host).forEach(each -> hosts.delay(each, query.millis()));
+            case "/queue" ->
+                named(host)
+                        .forEach(each -> hosts.queue(
+                                each, new CallQueue(Integer.parseInt(query.text("calls")), query.millis())));
+            case "/pause-time" -> named(host).forEach(each -> hosts.host(each).setPauseTime(query.millis()));
+            case "/stop-time" -> named(host).forEach(each -> hosts.host(each).setStopTime(query.millis()));
             case "/share/hang" ->
                 named(host)
                         .forEach(each -> hosts.hangShare(each, query.flag("on").orElse(true)));
@@ -143,7 +149,7 @@ final class ControlEndpoint implements AutoCloseable {
         Consumer<ControlQuery> request = estate.get(path);
         if (request == null) {
             throw new IllegalArgumentException(path
-                    + " (expected: /misbehave, /fail-next, /delay, /restart, /power-off, /power-on, /share/hang, /share/rate, /share/free, "
+                    + " (expected: /misbehave, /fail-next, /delay, /queue, /pause-time, /stop-time, /restart, /power-off, /power-on, /share/hang, /share/rate, /share/free, "
                     + String.join(", ", estate.keySet()) + ", " + String.join(", ", reports.keySet()) + ")");
         }
         synchronized (hosts.site().lock()) {

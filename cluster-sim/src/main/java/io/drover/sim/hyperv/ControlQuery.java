@@ -41,6 +41,10 @@ final class ControlQuery {
         return find(name).map(Long::decode);
     }
 
+    Duration millis() {
+        return Duration.ofMillis(Long.parseLong(text("ms")));
+    }
+
     Duration seconds() {
         return Duration.ofSeconds(Long.parseUnsignedLong(text("seconds")));
     }

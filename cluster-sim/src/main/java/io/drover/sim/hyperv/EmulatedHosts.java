@@ -21,6 +21,7 @@ import io.drover.sim.hyperv.storage.SharedStorage;
 import io.drover.sim.hyperv.storage.Sharing;
 import io.drover.sim.hyperv.wire.Authentication;
 import io.drover.sim.hyperv.wire.BasicAuthentication;
+import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.hyperv.wire.CertificateAuthentication;
 import io.drover.sim.hyperv.wire.HttpEndpoint;
 import io.drover.sim.hyperv.wire.KerberosAuthentication;
@@ -164,6 +165,7 @@ public final class EmulatedHosts implements AutoCloseable {
         services.put(
                 host.hostName(),
                 new WsmanService(host, host, host.misbehaviours(), timeline, VERSION, settings.language()));
+        queue(host.hostName(), settings.queue());
     }
 
     /** Returns the template for the VM with this number. */
@@ -302,6 +304,14 @@ public final class EmulatedHosts implements AutoCloseable {
     /** Delays every request to a host by so much real time. Requests wait side by side. */
     public void delay(String name, Duration length) {
         service(host(name).hostName()).meter().setDelay(length);
+    }
+
+    /** Sets how fast a host serves calls, in emulated time. No call waits while time is manual. */
+    public void queue(String name, CallQueue queue) {
+        Duration realTime = Duration.ofNanos((long) (queue.callTime().toNanos() / settings.speed()));
+        service(host(name).hostName())
+                .meter()
+                .setQueue(settings.isManual() ? CallQueue.NONE : new CallQueue(queue.callsAtOnce(), realTime));
     }
 
     /** Returns how many requests a host has let in. */

@@ -1,5 +1,6 @@
 package io.drover.sim.hyperv;
 
+import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.samba.SambaSettings;
 import io.soabase.recordbuilder.core.RecordBuilder;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.Optional;
  * @param speed emulated seconds per real second, unless time is manual
  * @param tickEvery how often guests write to their disks
  * @param samba serves {@link EmulatedHosts#SHARE} with a real Samba; empty for a plain folder
+ * @param queue how fast each host serves calls at first, in emulated time; no call waits while time is manual
  */
 @RecordBuilder
 public record EmulatedHostsSettings(
@@ -38,7 +40,8 @@ public record EmulatedHostsSettings(
         boolean isManual,
         double speed,
         Duration tickEvery,
-        Optional<SambaSettings> samba) {
+        Optional<SambaSettings> samba,
+        CallQueue queue) {
     private static final List<String> LANGUAGES = List.of("en-US", "ja-JP");
 
     public EmulatedHostsSettings {
@@ -75,7 +78,8 @@ public record EmulatedHostsSettings(
                 false,
                 1,
                 Duration.ofMillis(100),
-                Optional.empty());
+                Optional.empty(),
+                CallQueue.USUAL);
     }
 
     /** Returns a copy with this many hosts and VMs. */
@@ -101,6 +105,11 @@ public record EmulatedHostsSettings(
     /** Returns a copy with a faster clock. */
     public EmulatedHostsSettings faster(double newSpeed) {
         return copy().speed(newSpeed).build();
+    }
+
+    /** Returns a copy whose hosts serve so many calls at once, and need so long for each. */
+    public EmulatedHostsSettings serving(int callsAtOnce, Duration callTime) {
+        return copy().queue(new CallQueue(callsAtOnce, callTime)).build();
     }
 
     /** Returns a copy with another language and, optionally, the newer properties. */

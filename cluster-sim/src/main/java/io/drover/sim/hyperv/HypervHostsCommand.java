@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.SerializationFeature;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.wire.CallQueue;
 import io.drover.sim.samba.SambaHost;
 import io.drover.sim.samba.SambaServer;
 import io.drover.sim.samba.SambaSettings;
@@ -106,6 +107,18 @@ public final class HypervHostsCommand implements Callable<Integer> {
             defaultValue = "1",
             description = "Emulated seconds per real second. Default: ${DEFAULT-VALUE}.")
     private double speed;
+
+    @Option(
+            names = "--calls-at-once",
+            paramLabel = "N",
+            description = "How many calls each host serves at once; the others wait. Default: ${DEFAULT-VALUE}.")
+    private int callsAtOnce = CallQueue.USUAL.callsAtOnce();
+
+    @Option(
+            names = "--call-ms",
+            paramLabel = "N",
+            description = "Emulated milliseconds that a host needs for each call. Default: ${DEFAULT-VALUE}.")
+    private long callMillis = CallQueue.USUAL.callTime().toMillis();
 
     @Option(
             names = "--misbehave",
@@ -230,7 +243,8 @@ public final class HypervHostsCommand implements Callable<Integer> {
                 false,
                 speed,
                 TICK_MIN.plusMillis(vms + roles.orElse(0) + Math.max(0, expectedVms)),
-                sambaSettings());
+                sambaSettings(),
+                new CallQueue(callsAtOnce, Duration.ofMillis(callMillis)));
     }
 
     private Optional<SambaSettings> sambaSettings() {

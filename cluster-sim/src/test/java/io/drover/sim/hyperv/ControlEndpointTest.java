@@ -33,6 +33,11 @@ class ControlEndpointTest extends ControlFixture {
         "vm/create?vm=x&host=hv1&with=wings, no fitting 'wings'",
         "cluster/role?vm=vm01, on a node of the cluster",
         "delay?ms=-1, expected: 0 to",
+        "queue?calls=0&ms=27, expected: at least 1",
+        "queue?calls=2&ms=-1, expected: 0 to",
+        "queue?calls=2, the parameter 'ms' is missing",
+        "pause-time?ms=-1, expected: from 0",
+        "stop-time?ms=1&host=hv9, no emulated host",
         "vm, /vm/create"
     })
     void aBadRequestIsRefusedWithTheReason(String request, String why) throws Exception {
@@ -78,6 +83,24 @@ class ControlEndpointTest extends ControlFixture {
 
         assertThat(get("effort")).startsWith("HV1 changes 1 job-ms 500\nHV2 changes 0 job-ms 0\n");
         assertThat(get("states")).startsWith("HV1 PAUSED " + begun.plusMillis(500) + " vm01\nHV2 RUNNING ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"pause-time, 9, PAUSING, PAUSED", "stop-time, 3, STOPPING, OFF"})
+    void aGuestExecutesUntilItsSlowPauseOrTurnOffEnds(
+            String setting, int requested, EnabledState between, EnabledState end) throws Exception {
+        post(setting + "?ms=5000&host=hv1");
+        Instant begun = hosts.now();
+        var unused = hv1.requestState(VM, requested);
+        unused = hv2.requestState(OTHER, requested);
+
+        advance(4);
+        assertThat(get("states")).startsWith("HV1 " + between + " " + begun + " vm01\nHV2 " + end + " ");
+        advance(4);
+        assertThat(state()).isEqualTo(end);
+        assertThat(hosts.truth().ticks(VM))
+                .last()
+                .satisfies(tick -> assertThat(tick.at()).isBetween(begun.plusSeconds(4), begun.plusSeconds(5)));
     }
 
     @Test

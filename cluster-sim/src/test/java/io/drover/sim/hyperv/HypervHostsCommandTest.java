@@ -100,7 +100,15 @@ class HypervHostsCommandTest {
     void wrongOptionsAreRefusedWithWhatWouldBeRight() {
         java.io.StringWriter err = new java.io.StringWriter();
         var command = DroverSim.commandLine().setErr(new java.io.PrintWriter(err));
-        List.of("--hosts=0", "--vms=-1", "--port=70000", "--speed=0", "--locale=xx", "--misbehave=nothing")
+        List.of(
+                        "--hosts=0",
+                        "--vms=-1",
+                        "--port=70000",
+                        "--speed=0",
+                        "--calls-at-once=0",
+                        "--call-ms=-1",
+                        "--locale=xx",
+                        "--misbehave=nothing")
                 .forEach(each -> assertThat(command.execute("hyperv-hosts", each))
                         .as(each)
                         .isEqualTo(2));

@@ -2,6 +2,7 @@ package io.drover.sim.hyperv;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.drover.sim.hyperv.wire.CallQueue;
 import java.io.InputStream;
 import java.net.http.HttpClient;
 import java.nio.file.Files;
@@ -74,7 +75,8 @@ class SecureHostsTest {
                 false,
                 1,
                 usual.tickEvery(),
-                usual.samba());
+                usual.samba(),
+                CallQueue.USUAL);
         try (EmulatedHosts hosts = EmulatedHosts.start(closed)) {
             String request = Caller.envelope(Caller.TRANSFER + "/Get", Caller.VIRTUALIZATION + "X", Map.of(), "");
             assertThat(new Caller(hosts.endpoint("HV1")).send(request).status()).isEqualTo(401);

@@ -10,6 +10,7 @@ import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.EmulatedHostsSettings;
+import io.drover.sim.hyperv.wire.CallQueue;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Optional;
@@ -38,7 +39,8 @@ final class OneMove {
                 false,
                 4,
                 usual.tickEvery(),
-                usual.samba());
+                usual.samba(),
+                CallQueue.USUAL);
     }
 
     /** The VM of a number, as {@link EmulatedHosts#spec} has it. */

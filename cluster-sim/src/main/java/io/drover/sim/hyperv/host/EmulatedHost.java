@@ -51,6 +51,11 @@ public final class EmulatedHost implements Repository, Methods {
     /** Whether it accepts replication. It does from its first replica on. */
     boolean isReplicaServer;
 
+    /** How long a VM is pausing, and how long it is stopping. Its guest executes meanwhile. */
+    Duration pauseTime = PowerMethods.CHANGE;
+
+    Duration stopTime = PowerMethods.CHANGE;
+
     private boolean hadService = true;
     private long serviceStarts;
     private long boots = 1;
@@ -78,6 +83,28 @@ public final class EmulatedHost implements Repository, Methods {
 
     public Misbehaviours misbehaviours() {
         return misbehaviours;
+    }
+
+    /** Sets how long the pauses take that begin from now on, in emulated time. */
+    public void setPauseTime(Duration length) {
+        synchronized (site.lock()) {
+            pauseTime = checked(length);
+        }
+    }
+
+    /** The same for turn-offs. */
+    public void setStopTime(Duration length) {
+        synchronized (site.lock()) {
+            stopTime = checked(length);
+        }
+    }
+
+    private static Duration checked(Duration length) {
+        if (length.isNegative() || length.toDays() > 0) {
+            throw new IllegalArgumentException(
+                    "time: " + length.toMillis() + " ms (expected: from 0, less than a day)");
+        }
+        return length;
     }
 
     public HealthRecords healthRecords() {

@@ -1,6 +1,7 @@
 package io.drover.sim.hyperv.host;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import io.drover.sim.hyperv.repository.Methods;
 import java.time.Duration;
 import java.time.Instant;
@@ -47,7 +48,9 @@ public final class OtherHands {
     public void endWorker() {
         synchronized (host.site().lock()) {
             require(vm.state.isInMemory(), "has no worker process");
-            host.healthRecords().addCrash(vm);
+            if (!host.has(Misbehaviour.WORKER_END_UNLOGGED)) {
+                host.healthRecords().addCrash(vm);
+            }
             vm.operation = 0;
             new PowerMethods(host).settle(vm, EnabledState.OFF);
             if (vm.settings.number("AutomaticRecoveryAction") != RECOVER_NOTHING) {

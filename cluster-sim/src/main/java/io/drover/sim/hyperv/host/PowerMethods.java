@@ -70,13 +70,13 @@ final class PowerMethods {
             return through(vm, 26, EnabledState.RESUMING, EnabledState.RUNNING, CHANGE);
         }
         if (requested == 3 && from != EnabledState.OFF) {
-            return through(vm, 13, EnabledState.STOPPING, EnabledState.OFF, CHANGE);
+            return through(vm, 13, EnabledState.STOPPING, EnabledState.OFF, host.stopTime);
         }
         if (requested == 6 && (from == EnabledState.RUNNING || from == EnabledState.PAUSED)) {
             return through(vm, 14, EnabledState.SAVING, EnabledState.SAVED, SAVE);
         }
         if (requested == 9 && from == EnabledState.RUNNING) {
-            return through(vm, 26, EnabledState.PAUSING, EnabledState.PAUSED, CHANGE);
+            return through(vm, 26, EnabledState.PAUSING, EnabledState.PAUSED, host.pauseTime);
         }
         if ((requested == 10 || requested == 11) && from == EnabledState.RUNNING) {
             Job job = host.jobs.run(

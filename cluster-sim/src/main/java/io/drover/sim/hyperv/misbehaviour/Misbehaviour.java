@@ -90,6 +90,8 @@ public enum Misbehaviour {
     START_FAILS,
     /** No worker process starts, so VMs neither start nor arrive by live migration. Those that run go on. */
     WORKER_START_FAILS,
+    /** The end of a worker process leaves no event, so its guest looks as if it had been shut down. */
+    WORKER_END_UNLOGGED,
     /** Guests ignore all shutdown requests. */
     SHUTDOWN_IGNORED,
     /** Guests are locked and shut down only by force. */

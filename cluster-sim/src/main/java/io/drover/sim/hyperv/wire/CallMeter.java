@@ -1,40 +1,70 @@
 package io.drover.sim.hyperv.wire;
 
 import java.time.Duration;
+import java.util.PriorityQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 
-/** Counts the requests to one host, and delays them in real time. Thread-safe. */
+/** Counts the requests to one host, and delays and queues them in real time. Thread-safe. */
 public final class CallMeter {
-    private static final Duration DELAY_MAX = Duration.ofMinutes(10);
+    private static final Duration LENGTH_MAX = Duration.ofMinutes(10);
 
     private final AtomicLong count = new AtomicLong();
-    private volatile Duration delay = Duration.ZERO;
+    private final long createdNanos = System.nanoTime();
 
-    /** Starts without a delay. */
+    /**
+     * When each place in use becomes free, in nanoseconds since creation. Turns are booked ahead, so that threads which wake
+     * late on a busy machine do not slow the host down further.
+     */
+    private final PriorityQueue<Long> freeAt = new PriorityQueue<>();
+
+    private volatile Duration delay = Duration.ZERO;
+    private CallQueue queue = CallQueue.NONE;
+
+    /** Starts without a delay or a queue. */
     public CallMeter() {}
 
     public void setDelay(Duration length) {
-        if (length.isNegative() || length.compareTo(DELAY_MAX) > 0) {
-            throw new IllegalArgumentException(
-                    "delay: " + length.toMillis() + " ms (expected: 0 to " + DELAY_MAX.toMillis() + ")");
-        }
+        checkLength("delay", length);
         delay = length;
+    }
+
+    /** Calls that are already waiting keep their turns. */
+    public synchronized void setQueue(CallQueue changed) {
+        queue = changed;
+        freeAt.clear();
+    }
+
+    static void checkLength(String what, Duration length) {
+        if (length.isNegative() || length.compareTo(LENGTH_MAX) > 0) {
+            throw new IllegalArgumentException(
+                    what + ": " + length.toMillis() + " ms (expected: 0 to " + LENGTH_MAX.toMillis() + ")");
+        }
     }
 
     public long count() {
         return count.get();
     }
 
-    /** Counts a request and waits. Returns false if the host has stopped listening meanwhile. */
+    /** Counts a request and waits until it is served. Returns false if the host has stopped listening meanwhile. */
     boolean admit() {
         count.incrementAndGet();
         try {
             TimeUnit.NANOSECONDS.sleep(delay.toNanos());
+            TimeUnit.NANOSECONDS.sleep(bookTurn());
             return true;
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             return false;
         }
+    }
+
+    /** Returns the nanoseconds until the turn ends. */
+    private synchronized long bookTurn() {
+        long now = System.nanoTime() - createdNanos;
+        long begins = freeAt.size() < queue.callsAtOnce() ? now : Math.max(now, freeAt.remove());
+        long ends = begins + queue.callTime().toNanos();
+        freeAt.add(ends);
+        return ends - now;
     }
 }
