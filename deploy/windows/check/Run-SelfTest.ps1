@@ -76,8 +76,7 @@ function Test-Case([string] $What, [scriptblock] $Body, [switch] $WithEmulator) 
 }
 
 function Start-Emulator {
-    # At normal speed, an emulated pause takes 0.5 s, which is all the time that the watchdog process has for it.
-    $options = 'hyperv-hosts', '--fresh', '--speed', 4, '--hosts', 1, '--vms', 0, '--storage', "$env:STAND_IN/storage", '-o', 'json'
+    $options = 'hyperv-hosts', '--fresh', '--hosts', 1, '--vms', 0, '--storage', "$env:STAND_IN/storage", '-o', 'json'
     $script:helpers += Start-Process "$env:DROVER_BIN/drover-sim" $options -RedirectStandardOutput $hostsFile -PassThru
     $classes = "$env:STAND_IN/classes"
     $env:SELF_TEST_CLASSES = "$env:DROVER_BIN/../../daemon/target/drover-daemon.jar:$classes"
