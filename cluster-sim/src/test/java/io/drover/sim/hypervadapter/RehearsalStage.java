@@ -94,7 +94,7 @@ final class RehearsalStage implements AutoCloseable {
     }
 
     TrialPlan plan(Optional<Duration> watch) {
-        return TrialPlan.of(agents.get("HV1"), agents.get("HV2"), "", Duration.ofSeconds(30), watch);
+        return TrialPlan.of(agents.get("HV1"), agents.get("HV2"), "", vms -> Duration.ofSeconds(30), watch);
     }
 
     void rehearse(Optional<Duration> watch) {

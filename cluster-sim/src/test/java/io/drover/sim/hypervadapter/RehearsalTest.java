@@ -19,6 +19,7 @@ import io.drover.hyperv.rehearsal.Trials;
 import io.drover.sim.hyperv.EmulatedHosts;
 import io.drover.sim.hyperv.host.Equipment;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
+import io.drover.sim.hyperv.wire.CallQueue;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
@@ -145,7 +146,8 @@ class RehearsalTest {
         stage.misbehave(Misbehaviour.PLANNED_VM_LEFT_BEHIND, true);
 
         stage.rehearse(
-                TrialPlan.of(stage.agents.get("HV1"), stage.agents.get("HV2"), "", Duration.ZERO, Optional.empty()),
+                TrialPlan.of(
+                        stage.agents.get("HV1"), stage.agents.get("HV2"), "", vms -> Duration.ZERO, Optional.empty()),
                 () -> false);
 
         assertThat(stage.steps)
@@ -154,6 +156,29 @@ class RehearsalTest {
                 .containsOnly("live migration", "pause in time", "way back");
         assertThat(stage.known()).containsOnly(Rehearsed.TAKEOVERS);
         assertThat(stage.changes()).isEmpty();
+    }
+
+    @Test
+    void aHostThatServesCallsTooSlowlyForItsVmsPassesWithAWarningAndNoneOfThemIsTouched() {
+        for (int i = 1; i < 200; i++) {
+            var unused = stage.hosts.host("HV1").create(EmulatedHosts.spec(i));
+        }
+        stage.hosts.host("HV1").startNow(stage.hosts.host("HV1").vms().get(1));
+        // At this stage's speed, a call takes 30 ms, and the 400 that would pause all VMs take 12 s.
+        stage.hosts.queue("HV1", new CallQueue(1, Duration.ofMillis(600)));
+
+        stage.rehearse(Optional.empty());
+
+        assertThat(stage.stepsThat(FAILED)).isEmpty();
+        assertThat(stage.steps)
+                .filteredOn(step -> !step.warning().isEmpty())
+                .singleElement()
+                .satisfies(step -> {
+                    assertThat(step.name() + " on " + step.node()).isEqualTo("pause in time on HV1");
+                    assertThat(step.detail()).contains("3 VMs paused in", "32 reads", "the host's 200 VMs");
+                });
+        assertThat(stage.hosts.site().touches().all().keySet())
+                .allMatch(touch -> touch.vm().startsWith("drover-rehearsal"));
     }
 
     @ParameterizedTest

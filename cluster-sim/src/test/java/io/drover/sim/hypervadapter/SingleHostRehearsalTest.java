@@ -10,18 +10,24 @@ import io.drover.hyperv.assumptions.AssumptionResult.Status;
 import io.drover.hyperv.assumptions.AssumptionTable;
 import io.drover.hyperv.guests.AutomaticAction;
 import io.drover.hyperv.rehearsal.AgentUnderTest;
+import io.drover.sim.hyperv.host.EmulatedHost;
+import io.drover.sim.hyperv.host.EnabledState;
 import io.drover.sim.hyperv.host.WindowsSetup;
 import io.drover.sim.hyperv.misbehaviour.Misbehaviour;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -31,6 +37,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** The self-test's Java parts. deploy/windows/check/Run-SelfTest.ps1 runs the whole test, with a real agent. */
@@ -83,6 +90,7 @@ class SingleHostRehearsalTest {
                 .containsAll(EnumSet.range(Assumption.WINRM_LOGIN, Assumption.DISK_COUNTERS))
                 .contains(Assumption.WORKER_FOUND, Assumption.CRASH_EVENT)
                 .containsAll(EnumSet.range(Assumption.DEFINITION_READABLE, Assumption.COPY_KEEPS_REFERENCE_POINTS));
+        assertThat(report()).contains("Measured: 3 VMs paused in").doesNotContain("Warning");
         assertThat(table.passed()).as("without the installer and the agent").isFalse();
         String records = Files.readString(stage.output.resolve("records.jsonl"));
         assertThat(Pattern.compile("(?i)\\bhv1\\b.{0,40}|drover\\.test")
@@ -136,6 +144,69 @@ class SingleHostRehearsalTest {
 
         assertThat(table.with(Status.CONTRADICTED)).containsExactly(Assumption.PROBES, Assumption.CRASH_EVENT);
         assertThat(table.with(Status.CONFIRMED)).contains(Assumption.COPY_STARTS);
+    }
+
+    /** The stage's clock runs 20 times as fast as the one that times the pause. */
+    @ParameterizedTest
+    @CsvSource({"50, CONFIRMED, true", "140, CONTRADICTED, false"})
+    void aPauseThatUsesAThirdOfItsTimeIsWarnedOfAndOneThatExceedsItIsContradicted(
+            int seconds, Status expected, boolean warns) throws IOException {
+        stage.hosts.host(SelfTestStage.HOST).setPauseTime(Duration.ofSeconds(seconds));
+
+        assertThat(stage.testHost().table().with(expected)).as(this::report).contains(Assumption.PAUSE_SPEED);
+
+        assertThat(report()).containsPattern("3 VMs paused in \\d{4,} ms, of 6150 ms.*32 reads at once took");
+        assertThat(report().contains("Warning: a pause uses a third")).isEqualTo(warns);
+        assertThat(Files.readString(stage.output.resolve("report.md")).contains("**Warning:**"))
+                .isEqualTo(warns);
+    }
+
+    /** Plays the guard while the agent is frozen and then the agent, with one change of state every ten seconds. */
+    @ParameterizedTest
+    @CsvSource({
+        "PAUSED, RUNNING, CONFIRMED, resumed with its memory",
+        "PAUSED SAVED, RUNNING, CONFIRMED, resumed with its memory",
+        "PAUSED OFF, RUNNING, CONTRADICTED, was turned off",
+        "PAUSED RUNNING, '', CONTRADICTED, ran again without a lease",
+        "PAUSED, OFF RUNNING, CONTRADICTED, was turned off",
+        "PAUSED, RESET, CONTRADICTED, restarted instead of resumed",
+        "PAUSED, '', CONTRADICTED, does not resume"
+    })
+    void theGuardsPauseCountsOnlyIfItLastsAndTheVmResumesWithItsMemory(
+            String whileFrozen, String afterwards, Status expected, String detail) throws IOException {
+        IdleAgent agent = new IdleAgent();
+        Deque<String> ofGuard = new ArrayDeque<>(List.of(whileFrozen.split(" ", -1)));
+        Deque<String> ofAgent = new ArrayDeque<>(afterwards.isEmpty() ? List.of() : List.of(afterwards.split(" ", -1)));
+        AtomicReference<Instant> last = new AtomicReference<>(Instant.EPOCH);
+        stage.onTick = () -> {
+            Instant now = stage.hosts.now();
+            Deque<String> steps = stage.isAgentFrozen ? ofGuard : ofAgent;
+            if (agent.deadlinesRead == 1
+                    && now.isAfter(agent.pauseAt)
+                    && now.isAfter(last.get().plusSeconds(10))
+                    && !steps.isEmpty()) {
+                last.set(now);
+                bring(agent.guid, steps.remove());
+            }
+        };
+
+        assertThat(stage.testAgent(agent).rows())
+                .filteredOn(row -> row.assumption() == Assumption.GUARD_PAUSES)
+                .singleElement()
+                .satisfies(row -> {
+                    assertThat(row.detail()).contains(detail);
+                    assertThat(row.status()).isEqualTo(expected);
+                });
+    }
+
+    /** Brings a VM into a state, or resets it faster than any poll can see. */
+    private void bring(String guid, String state) {
+        EmulatedHost host = stage.hosts.host(SelfTestStage.HOST);
+        if (state.equals("RESET")) {
+            host.startNow(host.vm(guid).orElseThrow());
+        } else {
+            stage.hands(guid).request(EnabledState.valueOf(state));
+        }
     }
 
     @Test

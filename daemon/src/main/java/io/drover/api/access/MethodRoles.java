@@ -127,6 +127,7 @@ public final class MethodRoles {
                 ScratchServiceGrpc.getBeginMethod(),
                 ScratchServiceGrpc.getContinueMethod(),
                 ScratchServiceGrpc.getActMethod(),
+                ScratchServiceGrpc.getTimePauseMethod(),
                 ScratchServiceGrpc.getDescribeMethod(),
                 ScratchServiceGrpc.getDigestMethod(),
                 ScratchServiceGrpc.getEndMethod(),

@@ -21,7 +21,10 @@ public final class RehearsalView {
     /** The columns are fixed, because each line is printed before the next is known. */
     public static String step(RehearsalStep step, int nodeWidth, boolean colours) {
         Table.Cell verdict = switch (step.getVerdict()) {
-            case REHEARSAL_VERDICT_PASSED -> new Table.Cell("passed   ", Colour.GREEN);
+            case REHEARSAL_VERDICT_PASSED ->
+                step.getWarning().isEmpty()
+                        ? new Table.Cell("passed   ", Colour.GREEN)
+                        : new Table.Cell("warning  ", Colour.YELLOW);
             case REHEARSAL_VERDICT_FAILED -> new Table.Cell("FAILED   ", Colour.RED);
             default -> new Table.Cell("not tried", Colour.YELLOW);
         };
@@ -37,7 +40,7 @@ public final class RehearsalView {
                 step.getNode()
                         + " ".repeat(Math.max(0, nodeWidth - step.getNode().length())),
                 step.getName(),
-                Printable.line(step.getDetail()));
+                Printable.line(step.getDetail() + (step.getWarning().isEmpty() ? "" : "; " + step.getWarning())));
     }
 
     /** Returns a table after an empty line, or nothing if there are no results. */

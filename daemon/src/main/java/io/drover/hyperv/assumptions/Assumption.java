@@ -55,6 +55,10 @@ public enum Assumption {
             Coverage.REQUIRED,
             "A VM can be paused, resumed, saved, restored and turned off.",
             "An isolated host turns its VMs off instead of pausing them, and quick migrations fail."),
+    PAUSE_SPEED(
+            Coverage.REQUIRED,
+            "Several VMs pause at once in the time that a new cluster allows.",
+            "An isolated host turns its VMs off instead of pausing them. Raise lease.pauseBefore."),
     CHECKPOINTS(
             Coverage.REQUIRED,
             "Checkpoints can be created and deleted, and their disks are merged.",
@@ -91,7 +95,8 @@ public enum Assumption {
             Coverage.REQUIRED, "The agent restarts a VM whose worker process has crashed.", "A crashed VM stays off."),
     GUARD_PAUSES(
             Coverage.REQUIRED,
-            "While the agent is frozen, the watchdog process pauses a VM in time.",
+            "While the agent is frozen, the watchdog process pauses a VM in time. The VM stays paused after the"
+                    + " lease has ended, and resumes with its memory.",
             "VMs are turned off instead, or may run twice. Raise lease.pauseBefore."),
     GUARD_TERMINATES(
             Coverage.REQUIRED,

@@ -1,13 +1,24 @@
 package io.drover.hyperv.assumptions;
 
 import java.util.Locale;
+import java.util.Objects;
 
 /**
  * One observation about an assumption.
  *
  * @param detail what was seen, or why nothing was; not anonymised
+ * @param warning why a confirmed assumption still needs attention; empty if it does not
  */
-public record AssumptionResult(Assumption assumption, Status status, String detail) {
+public record AssumptionResult(Assumption assumption, Status status, String detail, String warning) {
+    /** The script's results have no warning. */
+    public AssumptionResult {
+        warning = Objects.requireNonNullElse(warning, "");
+    }
+
+    public AssumptionResult(Assumption assumption, Status status, String detail) {
+        this(assumption, status, detail, "");
+    }
+
     /** In ascending order of precedence. */
     public enum Status {
         NOT_TESTED,

@@ -39,10 +39,10 @@ public record AssumptionTable(List<AssumptionResult> rows) {
                 + Stream.of(Status.CONFIRMED, Status.CONTRADICTED, Status.NOT_TESTED)
                         .map(status -> with(status).size() + " " + status.text())
                         .collect(Collectors.joining(", "))
-                + ".";
+                + (rows.stream().allMatch(row -> row.warning().isEmpty()) ? "." : ". Read its warning.");
     }
 
-    /** Formats the table for a console, with details only for the rows that are not confirmed. */
+    /** Formats the table for a console, with details only for measurements and for the rows that are not confirmed. */
     public List<String> lines() {
         List<String> lines = new ArrayList<>();
         for (AssumptionResult row : rows) {
@@ -53,6 +53,11 @@ public record AssumptionTable(List<AssumptionResult> rows) {
                         "",
                         (row.status() == Status.CONTRADICTED ? "  Consequence: " : "  If wrong: ")
                                 + row.assumption().consequence()));
+            } else if (row.assumption() == Assumption.PAUSE_SPEED) {
+                lines.add(line("", "  Measured: " + row.detail()));
+            }
+            if (!row.warning().isEmpty()) {
+                lines.add(line("", "  Warning: " + row.warning()));
             }
         }
         lines.add(summary());
@@ -70,7 +75,8 @@ public record AssumptionTable(List<AssumptionResult> rows) {
             String status = row.fails()
                     ? "**" + row.status().text() + "**"
                     : row.status().text();
-            String detail = row.detail().replaceAll("\\R", " ").replaceAll("[\\\\|<*`]", "\\\\$0");
+            String detail = row.detail().replaceAll("\\R", " ").replaceAll("[\\\\|<*`]", "\\\\$0")
+                    + (row.warning().isEmpty() ? "" : ". **Warning:** " + row.warning());
             text.append("| "
                     + String.join(
                             " | ",

@@ -8,6 +8,7 @@ import io.drover.hyperv.calls.HostCalls;
 import io.drover.hyperv.guests.AutomaticAction;
 import io.drover.hyperv.guests.Endings;
 import io.drover.hyperv.guests.Inventory;
+import io.drover.hyperv.guests.SystemFacts;
 import io.drover.hyperv.guests.VmPower;
 import io.drover.hyperv.rehearsal.AssumptionChecks.Inconclusive;
 import io.drover.model.vm.GuestState;
@@ -20,6 +21,9 @@ import java.util.function.BooleanSupplier;
 /** Checks the installed agent and its guard, with one protected scratch VM. */
 record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agent) {
     private static final Duration POLL = Duration.ofMillis(50);
+
+    /** How long after its deadline a late turn-off by the guard would show. */
+    private static final Duration STAYS_PAUSED = Duration.ofSeconds(2);
 
     /** How long Hyper-V gets to restart a terminated worker. */
     private static final Duration STAYS_ENDED = Duration.ofSeconds(15);
@@ -102,16 +106,33 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
                 .flatMap(system -> system.instant("TimeOfLastStateChange"));
     }
 
+    /** A guard that misses its deadline turns the VM off as soon as it has paused, so seeing a pause is not enough. */
     private String guardPauses(TrialMoves vm) {
+        MemoryWatch memory = new MemoryWatch(bench.calls, vm.guid());
+        String observed;
         try {
             given(() -> machine.setAgentFrozen(true));
-            String observed = timeStop(() -> runs(vm));
-            GuestState state = bench.facts(vm).state();
-            expect(state == GuestState.PAUSED, "the VM is " + state + " instead of paused");
-            return observed;
+            AgentUnderTest.GuardTimes times = agent.fixGuardTimes();
+            observed = timeStop(times, () -> memory.look().state() == GuestState.RUNNING);
+            Instant end = times.stoppedBy().plus(STAYS_PAUSED);
+            do {
+                rest();
+                expect(memory.look().state() != GuestState.RUNNING, "the VM ran again without a lease");
+            } while (now().isBefore(end));
         } finally {
             machine.setAgentFrozen(false);
         }
+        Instant end = now().plus(AGENT_REACTS);
+        while (!isResumed(memory.look())) {
+            expect(now().isBefore(end), "the agent does not resume the VM");
+            rest();
+        }
+        expect(memory.isKept(), "the VM was restarted instead of resumed");
+        return observed + "; it resumed with its memory";
+    }
+
+    private static boolean isResumed(SystemFacts vm) {
+        return vm.state() == GuestState.RUNNING && !vm.isPassing();
     }
 
     private String guardTerminates(TrialMoves vm) {
@@ -123,7 +144,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
                 machine.setAgentFrozen(true);
                 machine.setWinRmRunning(false);
             });
-            observed = timeStop(() -> machine.hasWorker(vm.guid()));
+            observed = timeStop(agent.fixGuardTimes(), () -> machine.hasWorker(vm.guid()));
             for (Instant end = now().plus(STAYS_ENDED); now().isBefore(end); rest()) {
                 expect(!machine.hasWorker(vm.guid()), "Hyper-V started a new worker process");
             }
@@ -145,8 +166,7 @@ record AgentChecks(ScratchBench bench, LocalMachine machine, AgentUnderTest agen
     }
 
     /** Only an observation that lies wholly on one side of the deadline decides. */
-    private String timeStop(BooleanSupplier runs) {
-        AgentUnderTest.GuardTimes times = agent.fixGuardTimes();
+    private String timeStop(AgentUnderTest.GuardTimes times, BooleanSupplier runs) {
         long allowed = Duration.between(times.pauseAt(), times.stoppedBy()).toMillis();
         if (!now().isBefore(times.pauseAt())) {
             throw new Inconclusive("the lease ended before the test was ready");

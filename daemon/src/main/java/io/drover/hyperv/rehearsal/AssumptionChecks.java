@@ -23,8 +23,8 @@ final class AssumptionChecks {
     private final Consumer<AssumptionResult> listener;
 
     /** Returns what it has observed, or throws if that contradicts the assumption. */
-    interface Body {
-        String run() throws IOException;
+    interface Body<T> {
+        T run() throws IOException;
     }
 
     /** Ends a check without a verdict. */
@@ -42,10 +42,17 @@ final class AssumptionChecks {
 
     /** Returns whether the assumption is confirmed. */
     @CanIgnoreReturnValue
-    boolean check(Assumption assumption, Body body) {
+    boolean check(Assumption assumption, Body<String> body) {
+        return measure(assumption, () -> Finding.of(body.run()));
+    }
+
+    /** Like {@link #check}, for an assumption that may be confirmed with a warning. */
+    @CanIgnoreReturnValue
+    boolean measure(Assumption assumption, Body<Finding> body) {
         AssumptionResult result;
         try {
-            result = new AssumptionResult(assumption, Status.CONFIRMED, body.run());
+            Finding finding = body.run();
+            result = new AssumptionResult(assumption, Status.CONFIRMED, finding.detail(), finding.warning());
         } catch (IOException | RuntimeException e) {
             // Even an answer that breaks the client must not end the test.
             result = new AssumptionResult(

@@ -11,6 +11,7 @@ import io.drover.hyperv.guests.Endings;
 import io.drover.hyperv.host.DiskCounters;
 import io.drover.model.node.HostAspect;
 import io.drover.model.node.HostFinding;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.ByteCount;
 import io.drover.model.vm.DefinitionPath;
 import io.drover.model.vm.GuestState;
@@ -57,6 +58,9 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
                     () -> new DiskCounters(bench.calls).requestsOf(disks).isPresent());
             return "the disk has counters";
         });
+        checks.measure(
+                Assumption.PAUSE_SPEED,
+                () -> vm.timePause(bench.host, bench::newVm, LeaseTerms.ON_HYPERV::timeToPause));
         checks.check(Assumption.POWER_STATES, () -> powerStates(vm));
         checks.check(Assumption.CHECKPOINTS, () -> {
             vm.act(bench.host, ScratchAct.CHECKPOINT, ScratchAct.MERGE);

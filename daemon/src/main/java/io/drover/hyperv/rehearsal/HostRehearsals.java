@@ -204,6 +204,16 @@ public final class HostRehearsals implements RehearsalHost, AutoCloseable {
     }
 
     @Override
+    public Optional<PauseTimes> timePause(List<Scratch> vms) {
+        if (vms.size() > PauseTimes.READS
+                || vms.stream().map(Scratch::tag).distinct().count() != 1) {
+            throw new IllegalArgumentException(
+                    vms.size() + " test VMs (expected: 1 to " + PauseTimes.READS + " of the same test failover)");
+        }
+        return Optional.of(inTurn(vms.get(0), () -> work.orElseThrow().timePause(vms)));
+    }
+
+    @Override
     public Portrait describe(Scratch vm) {
         return inTurn(vm, () -> work.orElseThrow().describe(vm));
     }

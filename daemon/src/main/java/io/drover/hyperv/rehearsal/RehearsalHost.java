@@ -57,6 +57,14 @@ public interface RehearsalHost {
 
     Answer act(ScratchAct act, Scratch vm, String argument);
 
+    /**
+     * Times parallel reads and a pause of running scratch VMs, and resumes them.
+     *
+     * @param vms at least one
+     * @return empty if the host's agent is too old for that
+     */
+    Optional<PauseTimes> timePause(List<Scratch> vms);
+
     Portrait describe(Scratch vm);
 
     /** Returns a hash of each file of a VM's disk, by name. The VM must be off. */

@@ -141,6 +141,14 @@ final class ScratchWork implements AutoCloseable {
         return new Answer(vm, text, took);
     }
 
+    PauseTimes timePause(List<Scratch> vms) {
+        for (Scratch vm : vms) {
+            admit(vm);
+            adapter.learn(vm.spec(note.folder()));
+        }
+        return new PauseTiming(adapter, inventory).measure(vms);
+    }
+
     /** Notes a GUID before anything is done with it, unless it is that of somebody else's VM. */
     private void admit(Scratch vm) {
         if (!note.guids().contains(vm.guid())) {

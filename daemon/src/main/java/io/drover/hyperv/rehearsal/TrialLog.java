@@ -29,8 +29,14 @@ final class TrialLog {
      */
     @CanIgnoreReturnValue
     boolean step(String name, String node, Supplier<String> body) {
+        return measure(name, node, () -> Finding.of(body.get()));
+    }
+
+    /** Like {@link #step}, for one that may pass with a warning. */
+    @CanIgnoreReturnValue
+    boolean measure(String name, String node, Supplier<Finding> body) {
         return !isInterrupted
-                && always(name, node, () -> {
+                && run(name, node, () -> {
                     patience.check();
                     return body.get();
                 });
@@ -39,27 +45,36 @@ final class TrialLog {
     /** Like {@link #step}, even after an interruption. */
     @CanIgnoreReturnValue
     boolean always(String name, String node, Supplier<String> body) {
+        return run(name, node, () -> Finding.of(body.get()));
+    }
+
+    private boolean run(String name, String node, Supplier<Finding> body) {
         Instant begun = patience.clock().instant();
         Verdict verdict = Verdict.PASSED;
-        String detail;
+        Finding finding;
         try {
-            detail = body.get();
+            finding = body.get();
         } catch (RehearsalFailure e) {
             verdict = Verdict.FAILED;
-            detail = String.valueOf(e.getMessage());
+            finding = Finding.of(String.valueOf(e.getMessage()));
             isInterrupted |= e.blame() == Blame.INTERRUPTION;
             if (e.blame() == Blame.HOST) {
-                faults.putIfAbsent(node, name + ": " + detail);
+                faults.putIfAbsent(node, name + ": " + finding.detail());
             }
         }
         listener.accept(new TrialStep(
-                name, node, verdict, Duration.between(begun, patience.clock().instant()), detail));
+                name,
+                node,
+                verdict,
+                Duration.between(begun, patience.clock().instant()),
+                finding.detail(),
+                finding.warning()));
         return verdict == Verdict.PASSED;
     }
 
     void skip(String name, String node, String why) {
         if (!isInterrupted) {
-            listener.accept(new TrialStep(name, node, Verdict.NOT_TRIED, Duration.ZERO, why));
+            listener.accept(new TrialStep(name, node, Verdict.NOT_TRIED, Duration.ZERO, why, ""));
         }
     }
 

@@ -3,16 +3,21 @@ package io.drover.hyperv.rehearsal;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.drover.hyperv.rehearsal.RehearsalHost.Answer;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
-import io.drover.model.text.DurationText;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** What the steps of a rehearsal do with one scratch VM, and expect of it. Each returns what it has seen. */
 final class TrialMoves {
     /** Hyper-V merges only after a removal has ended. */
     static final Duration AFTERMATH = Duration.ofSeconds(3);
+
+    private static final int PAUSED_AT_ONCE = 3;
 
     private final Patience patience;
     private Scratch vm;
@@ -57,14 +62,24 @@ final class TrialMoves {
         return "it has come from " + source.name() + ", and runs";
     }
 
-    String pause(RehearsalHost host, Duration limit) {
-        Duration took = ask(host, ScratchAct.PAUSE, "").took();
-        act(host, ScratchAct.RESUME);
-        String text = "it took " + took.toMillis() + " ms, and lease.pauseBefore allows " + DurationText.format(limit);
-        if (took.compareTo(limit) > 0) {
-            throw RehearsalFailure.hindered(text + "; raise that with: drover config set");
+    /**
+     * Pauses the running VM together with new ones, which are off afterwards.
+     *
+     * @param timeToPause what a lease allows, by the number of VMs
+     */
+    Finding timePause(RehearsalHost host, Supplier<TrialMoves> newVm, IntFunction<Duration> timeToPause) {
+        List<TrialMoves> others =
+                Stream.generate(newVm).limit(PAUSED_AT_ONCE - 1).toList();
+        for (TrialMoves other : others) {
+            other.create(host, "");
+            other.act(host, ScratchAct.START);
         }
-        return text;
+        Optional<PauseTimes> times = host.timePause(Stream.concat(Stream.of(this), others.stream())
+                .map(TrialMoves::scratch)
+                .toList());
+        others.forEach(other -> other.act(host, ScratchAct.TURN_OFF));
+        return times.map(measured -> measured.judge(timeToPause))
+                .orElse(new Finding("nothing was measured", "its agent is too old for this step; upgrade it"));
     }
 
     Portrait portrait(RehearsalHost host) {

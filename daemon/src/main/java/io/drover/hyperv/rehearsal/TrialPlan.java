@@ -3,11 +3,12 @@ package io.drover.hyperv.rehearsal;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /**
  * A rehearsal that both hosts are ready for.
  *
- * @param pauseLimit the time that a lease leaves for a pause
+ * @param timeToPause the time that a lease leaves to pause so many VMs
  * @param watch how long disks are watched after the first host's service has been restarted; empty to leave that alone
  */
 public record TrialPlan(
@@ -15,7 +16,7 @@ public record TrialPlan(
         RehearsalHost second,
         Readiness ofFirst,
         Readiness ofSecond,
-        Duration pauseLimit,
+        IntFunction<Duration> timeToPause,
         Optional<Duration> watch) {
 
     /**
@@ -25,9 +26,13 @@ public record TrialPlan(
      * @throws RehearsalFailure if one cannot take part
      */
     public static TrialPlan of(
-            RehearsalHost first, RehearsalHost second, String folder, Duration pauseLimit, Optional<Duration> watch) {
+            RehearsalHost first,
+            RehearsalHost second,
+            String folder,
+            IntFunction<Duration> timeToPause,
+            Optional<Duration> watch) {
         Readiness ofFirst = examine(first, folder, watch.isPresent());
-        return new TrialPlan(first, second, ofFirst, examine(second, ofFirst.folder(), false), pauseLimit, watch);
+        return new TrialPlan(first, second, ofFirst, examine(second, ofFirst.folder(), false), timeToPause, watch);
     }
 
     private static Readiness examine(RehearsalHost host, String folder, boolean restartsService) {

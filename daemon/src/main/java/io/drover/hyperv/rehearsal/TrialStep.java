@@ -7,8 +7,9 @@ import java.time.Duration;
  *
  * @param node the one that was tried; empty for both
  * @param detail what was seen
+ * @param warning why a step that has passed still needs attention; empty if it does not
  */
-public record TrialStep(String name, String node, Verdict verdict, Duration took, String detail) {
+public record TrialStep(String name, String node, Verdict verdict, Duration took, String detail, String warning) {
     /** How a step has ended. */
     public enum Verdict {
         PASSED,

@@ -189,7 +189,7 @@ public final class Trials {
     /** Plays a host that lives, but has lost its lease. */
     private boolean failOver(TrialMoves vm, RehearsalHost old, RehearsalHost owner) {
         closeHandle(vm, old);
-        log.step("pause in time", old.name(), () -> vm.pause(old, plan.pauseLimit()));
+        log.measure("pause in time", old.name(), () -> vm.timePause(old, this::newVm, plan.timeToPause()));
         boolean waits = log.step("takeover waits", owner.name(), () -> {
             vm.act(owner, ScratchAct.TAKE_OVER_TOO_EARLY);
             return "it sees that the VM runs on " + old.name();

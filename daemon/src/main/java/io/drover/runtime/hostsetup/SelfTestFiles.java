@@ -24,7 +24,7 @@ record SelfTestFiles(Path folder) {
     /** Writes at once, so that an interrupted test keeps what it has found. */
     void add(AssumptionResult result) {
         try {
-            append(results(), verdict(result).put("detail", result.detail()));
+            append(results(), verdict(result).put("detail", result.detail()).put("warning", result.warning()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
@@ -43,6 +43,7 @@ record SelfTestFiles(Path folder) {
             rows.add(verdict(row)
                     .put("statement", row.assumption().statement())
                     .put("detail", row.detail())
+                    .put("warning", row.warning())
                     .put("consequence", row.assumption().consequence()));
             ObjectNode record = verdict(row);
             record.putObject("request").put("kind", "assumption");

@@ -80,6 +80,7 @@ final class RehearsalCodec {
                         })
                 .setTook(Times.toProto(step.took()))
                 .setDetail(step.detail())
+                .setWarning(step.warning())
                 .build();
     }
 

@@ -112,7 +112,7 @@ public final class RehearsalServer extends RehearsalServiceGrpc.RehearsalService
                 request.getFolder().isEmpty()
                         ? usualFolder()
                         : request.getFolder().replaceFirst("\\\\+$", ""),
-                terms.get().pauseBefore(),
+                terms.get()::timeToPause,
                 request.hasWatch() ? Optional.of(Times.fromProto(request.getWatch())) : Optional.empty());
         RehearsalReport.Builder report = RehearsalReport.newBuilder()
                 .setFirst(first.name())

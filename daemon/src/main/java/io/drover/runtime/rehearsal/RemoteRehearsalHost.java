@@ -2,6 +2,7 @@ package io.drover.runtime.rehearsal;
 
 import io.drover.engine.placement.Repair.Answer;
 import io.drover.hyperv.rehearsal.HostResult;
+import io.drover.hyperv.rehearsal.PauseTimes;
 import io.drover.hyperv.rehearsal.RehearsalHost;
 import io.drover.hyperv.rehearsal.RehearsalHost.Portrait;
 import io.drover.hyperv.rehearsal.RehearsalHost.Readiness;
@@ -20,7 +21,10 @@ import io.drover.proto.v1.ScratchActResponse;
 import io.drover.proto.v1.ScratchPortrait;
 import io.drover.proto.v1.ScratchServiceGrpc;
 import io.drover.proto.v1.ScratchServiceGrpc.ScratchServiceBlockingStub;
+import io.drover.proto.v1.TimePauseRequest;
+import io.drover.proto.v1.TimePauseResponse;
 import io.grpc.Channel;
+import io.grpc.Status;
 import io.grpc.StatusRuntimeException;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +94,27 @@ record RemoteRehearsalHost(String name, Channel channel) implements RehearsalHos
                         .build()));
         return new Answer(
                 RehearsalCodec.fromProto(answer.getVm()), answer.getText(), Times.fromProto(answer.getTook()));
+    }
+
+    @Override
+    public Optional<PauseTimes> timePause(List<Scratch> vms) {
+        TimePauseRequest.Builder request = TimePauseRequest.newBuilder();
+        vms.forEach(vm -> request.addVms(RehearsalCodec.toProto(vm)));
+        return call(ACT, stub -> {
+            try {
+                TimePauseResponse answer = stub.timePause(request.build());
+                return Optional.of(new PauseTimes(
+                        vms.size(),
+                        Times.fromProto(answer.getPause()),
+                        Times.fromProto(answer.getReads()),
+                        answer.getOtherVms()));
+            } catch (StatusRuntimeException e) {
+                if (e.getStatus().getCode() != Status.Code.UNIMPLEMENTED) {
+                    throw e;
+                }
+                return Optional.empty();
+            }
+        });
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.drover.runtime.rehearsal;
 
 import io.drover.hyperv.rehearsal.HostRehearsals;
 import io.drover.hyperv.rehearsal.HostResult;
+import io.drover.hyperv.rehearsal.PauseTimes;
 import io.drover.hyperv.rehearsal.RehearsalFailure;
 import io.drover.hyperv.rehearsal.RehearsalHost;
 import io.drover.hyperv.rehearsal.ScratchAct;
@@ -21,6 +22,8 @@ import io.drover.proto.v1.ScratchDigests;
 import io.drover.proto.v1.ScratchPortrait;
 import io.drover.proto.v1.ScratchServiceGrpc;
 import io.drover.proto.v1.ScratchVm;
+import io.drover.proto.v1.TimePauseRequest;
+import io.drover.proto.v1.TimePauseResponse;
 import io.grpc.Status;
 import io.grpc.stub.StreamObserver;
 import java.util.Optional;
@@ -78,6 +81,21 @@ public final class ScratchServer extends ScratchServiceGrpc.ScratchServiceImplBa
                     .setVm(RehearsalCodec.toProto(answer.vm()))
                     .setText(answer.text())
                     .setTook(Times.toProto(answer.took()))
+                    .build();
+        });
+    }
+
+    @Override
+    public void timePause(TimePauseRequest request, StreamObserver<TimePauseResponse> out) {
+        answer(out, own -> {
+            PauseTimes times = own.timePause(request.getVmsList().stream()
+                            .map(RehearsalCodec::fromProto)
+                            .toList())
+                    .orElseThrow();
+            return TimePauseResponse.newBuilder()
+                    .setPause(Times.toProto(times.pause()))
+                    .setReads(Times.toProto(times.reads()))
+                    .setOtherVms(times.otherVms())
                     .build();
         });
     }

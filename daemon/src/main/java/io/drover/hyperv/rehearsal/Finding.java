@@ -1,0 +1,12 @@
+package io.drover.hyperv.rehearsal;
+
+/**
+ * What a step or a check that has passed has seen.
+ *
+ * @param warning why it still needs attention; empty if it does not
+ */
+record Finding(String detail, String warning) {
+    static Finding of(String detail) {
+        return new Finding(detail, "");
+    }
+}
