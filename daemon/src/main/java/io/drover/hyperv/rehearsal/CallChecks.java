@@ -60,7 +60,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
         });
         checks.measure(
                 Assumption.PAUSE_SPEED,
-                () -> vm.timePause(bench.host, bench::newVm, LeaseTerms.ON_HYPERV::timeToPause));
+                () -> vm.timePause(bench.host, bench::newVm, LeaseTerms.HYPERV::timeToPause));
         checks.check(Assumption.POWER_STATES, () -> powerStates(vm));
         checks.check(Assumption.CHECKPOINTS, () -> {
             vm.act(bench.host, ScratchAct.CHECKPOINT, ScratchAct.MERGE);
