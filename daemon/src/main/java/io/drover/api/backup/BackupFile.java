@@ -1,6 +1,7 @@
 package io.drover.api.backup;
 
 import com.google.protobuf.TextFormat;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.platform.files.PrivateFiles;
 import io.drover.platform.files.SharedFiles;
 import io.drover.proto.v1.Backup;
@@ -15,6 +16,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -57,6 +60,22 @@ public final class BackupFile {
             }
         }
         return backup.build();
+    }
+
+    /**
+     * Returns the saved settings that nobody has changed in the cluster. That includes the lease with which a Hyper-V
+     * cluster starts. Both arguments lack the settings that have their default, and an empty value restores that.
+     */
+    public static Map<String, String> settingsToRestore(Map<String, String> saved, Map<String, String> present) {
+        Map<String, String> wanted = new TreeMap<>(saved);
+        wanted.keySet().removeAll(present.keySet());
+        Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
+        boolean hasOwnLease = initial.keySet().stream().anyMatch(saved::containsKey)
+                && !saved.entrySet().containsAll(initial.entrySet());
+        if (hasOwnLease && present.entrySet().containsAll(initial.entrySet())) {
+            initial.keySet().forEach(name -> wanted.put(name, saved.getOrDefault(name, "")));
+        }
+        return wanted;
     }
 
     /** Returns whether the node was drained and not resumed. Its state alone does not say so while its host is off. */

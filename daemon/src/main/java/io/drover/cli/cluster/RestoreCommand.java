@@ -9,7 +9,6 @@ import io.drover.cli.command.WriteCommand;
 import io.drover.cli.shell.CommandException;
 import io.drover.cli.shell.ExitCode;
 import io.drover.model.problem.RefusalCode;
-import io.drover.model.settings.LeaseTerms;
 import io.drover.model.text.Summaries;
 import io.drover.proto.v1.AddRuleRequest;
 import io.drover.proto.v1.AddVmRequest;
@@ -38,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -148,18 +146,9 @@ public final class RestoreCommand extends WriteCommand {
                 .addAllRacks(without(backup.getRacksList(), now.getRacksList(), Rack::getName))
                 .addAllVms(without(backup.getVmsList(), now.getVmsList(), VmSpec::getName))
                 .addAllRules(without(backup.getRulesList(), now.getRulesList(), AffinityRule::getName));
-        now.getSettingsMap().keySet().forEach(missing::removeSettings);
-        missing.putAllSettings(leaseInPlaceOfInitial(backup.getSettingsMap(), now.getSettingsMap()));
+        missing.clearSettings()
+                .putAllSettings(BackupFile.settingsToRestore(backup.getSettingsMap(), now.getSettingsMap()));
         return missing.build();
-    }
-
-    /** Nobody has chosen the lease with which a Hyper-V cluster starts, so one that was chosen replaces it. */
-    private static Map<String, String> leaseInPlaceOfInitial(Map<String, String> saved, Map<String, String> now) {
-        Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
-        Map<String, String> chosen = new TreeMap<>();
-        initial.keySet().forEach(name -> chosen.put(name, saved.getOrDefault(name, "")));
-        boolean isChosen = initial.keySet().stream().anyMatch(saved::containsKey) && !chosen.equals(initial);
-        return isChosen && now.entrySet().containsAll(initial.entrySet()) ? chosen : Map.of();
     }
 
     private static <T> List<T> without(List<T> wanted, List<T> present, Function<T, String> name) {

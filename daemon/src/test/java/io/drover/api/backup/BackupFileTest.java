@@ -3,6 +3,7 @@ package io.drover.api.backup;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.drover.model.settings.LeaseTerms;
 import io.drover.proto.v1.Backup;
 import io.drover.proto.v1.VmSpec;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,5 +66,18 @@ class BackupFileTest {
         assertThat(folder.toFile().list())
                 .hasSize(BackupFolder.KEPT)
                 .contains("1970-01-01T040000.backup", "1970-01-05T020000.backup");
+    }
+
+    @Test
+    void aSavedLeaseReplacesTheOneWithWhichAHypervClusterStartsButNoOther() {
+        Map<String, String> initial = LeaseTerms.SET_FOR_HYPERV;
+        Map<String, String> saved = Map.of("lease.duration", "32250ms");
+
+        assertThat(BackupFile.settingsToRestore(saved, initial))
+                .isEqualTo(Map.of("lease.duration", "32250ms", "lease.pauseBefore", ""));
+        assertThat(BackupFile.settingsToRestore(saved, Map.of("lease.duration", "20s")))
+                .isEmpty();
+        assertThat(BackupFile.settingsToRestore(initial, initial)).isEmpty();
+        assertThat(BackupFile.settingsToRestore(Map.of(), initial)).isEmpty();
     }
 }
