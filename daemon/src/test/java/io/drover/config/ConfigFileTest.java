@@ -21,6 +21,8 @@ import java.util.TreeMap;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ConfigFileTest {
     private static final String MINIMAL = """
@@ -324,6 +326,26 @@ class ConfigFileTest {
         assertThat(read(MINIMAL + "initialSettings: {lease.blip: 1.25s}\n").initialSettings())
                 .isEqualTo(
                         ClusterSettings.DEFAULTS.withLease(LeaseTerms.UNSTORED).leaseKnown());
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+            {}                                          | 6000 | 10000
+            {lease.blip: 1250ms}                        | 6000 | 1250
+            {lease.duration: 3500ms}                    | 1000 | 1250
+            {lease.pauseBefore: 3s}                     | 3000 | 8000
+            {lease.pauseBefore: 20s, lease.blip: 10s}   | 20000 | 10000
+            """)
+    void aNewHypervClusterHasSixSecondsToPauseUnlessItsFileHasOtherTerms(String given, long pauseBefore, long blip)
+            throws IOException {
+        String hyperv = MINIMAL.replace("{type: qemu, directory: /qemu}", "{type: hyperv, address: hv1}");
+
+        LeaseTerms lease = read(hyperv + "initialSettings: " + given + "\n")
+                .initialSettings()
+                .lease();
+
+        assertThat(lease.pauseBefore()).hasMillis(pauseBefore);
+        assertThat(lease.blip()).hasMillis(blip);
     }
 
     @Test

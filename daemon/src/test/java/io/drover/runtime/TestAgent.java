@@ -24,6 +24,7 @@ import io.drover.model.vm.Phase;
 import io.drover.model.vm.StoragePlan;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
+import io.drover.node.EmptyHost;
 import io.drover.node.MemoryRecords;
 import io.drover.node.TestLog;
 import io.drover.node.move.MoveHost;
@@ -97,7 +98,8 @@ final class TestAgent implements AutoCloseable, MoveHost, MovePlace.Knowledge, N
         this.urgent = new Workers("urgent-" + node);
         MovePlace place = new MovePlace(records, host, FileMoveChecks.NONE, workers, this);
         this.targets = new TargetInquiries(place, channels);
-        HostGuests guests = new HostGuests(host, FileMoveChecks.NONE, targets, workers, urgent, workers);
+        HostGuests guests = new HostGuests(
+                host, new EmptyHost(0).forcedStops(), FileMoveChecks.NONE, targets, workers, urgent, workers);
         this.moves = new Moves(
                 new MovePorts(node, loop, records, guests, guests, new MigrationClient(channels), log, this, 0), this);
         records.watchAll(key -> loop.execute(() -> moves.recordHint(new VmId(key.name()))), () -> {});

@@ -59,8 +59,7 @@ record CallChecks(ScratchBench bench, HypervHypervisor adapter, LocalMachine mac
             return "the disk has counters";
         });
         checks.measure(
-                Assumption.PAUSE_SPEED,
-                () -> vm.timePause(bench.host, bench::newVm, LeaseTerms.HYPERV::timeToPause));
+                Assumption.PAUSE_SPEED, () -> vm.timePause(bench.host, bench::newVm, LeaseTerms.HYPERV::timeToPause));
         checks.check(Assumption.POWER_STATES, () -> powerStates(vm));
         checks.check(Assumption.CHECKPOINTS, () -> {
             vm.act(bench.host, ScratchAct.CHECKPOINT, ScratchAct.MERGE);

@@ -23,6 +23,7 @@ import io.drover.sim.world.Machine;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /** Plays {@link OrdinaryEvent}s on Hyper-V-like hosts with the default settings, and with nobody who helps. Single use. */
@@ -99,7 +100,7 @@ public final class Year {
         return new ClusterPlan(
                 nodes,
                 guests,
-                ClusterSettings.DEFAULTS.withFeatureLevel(FeatureLevel.NEWEST),
+                ClusterSettings.initial(true, Map.of()).withFeatureLevel(FeatureLevel.NEWEST),
                 ClusterPlan.usualServers(nodes.size()),
                 0,
                 true,

@@ -13,6 +13,7 @@ import io.drover.model.report.HandleAccess;
 import io.drover.model.report.HostAbilities;
 import io.drover.model.report.StorageFacts;
 import io.drover.model.settings.FeatureLevel;
+import io.drover.model.settings.LeaseTerms;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
 import java.time.Duration;
@@ -45,6 +46,17 @@ class FailoverEstimatorTest {
 
     private List<FailoverAdvice> advice() {
         return FailoverAdvice.of(Validation.of(cluster.view()));
+    }
+
+    @Test
+    void aClusterWithOneSecondToPauseIsAdvisedOfTheCommandForSix() {
+        assertThat(Advice.of(cluster.view()))
+                .anyMatch(advice -> advice.endsWith("drover config set lease.pauseBefore=6s lease.blip=10s"));
+
+        cluster.model.settings(cluster.model.settings().with(Map.of("lease.pauseBefore", "6s", "lease.blip", "10s")));
+
+        assertThat(cluster.model.settings().lease()).isEqualTo(LeaseTerms.HYPERV);
+        assertThat(Advice.of(cluster.view())).noneMatch(advice -> advice.contains("lease."));
     }
 
     private static VmSpec with(VmSpec vm, String setting, String value) {
