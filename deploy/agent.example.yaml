@@ -29,6 +29,7 @@ advertisedGrpc: hv1.example:7443
 # leaseAddresses: [10.0.1.5]
 
 # Initial cluster settings, used only if this agent creates the cluster. To change them later, use: drover config set
+# On Hyper-V, lease.pauseBefore is 6s unless it or lease.duration is given here.
 # initialSettings: {lease.blip: 20s}
 
 # Listen address for the web UI, the HTTP API, /metrics, /healthz and /readyz. Default: 127.0.0.1:7480
