@@ -1,6 +1,5 @@
 package io.drover.coordination;
 
-import io.drover.model.node.FencingState;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeHome;
 import io.drover.model.node.NodeRecord;
@@ -20,7 +19,8 @@ import java.util.Optional;
  *     a folder that predates identities
  * @param isRenamed whether the configuration and the data folder give different names. Such an agent continues with its
  *     node's existing state and creates no new node
- * @param released the fenced incarnation that is known to have lost its highly available VMs; 0 if none
+ * @param released the incarnation that the cluster can do without: it is fenced or has left, has lost its highly
+ *     available VMs, and its vote is not needed; 0 if none
  */
 public record Candidate(
         NodeRecord first, boolean isSameRun, Optional<String> replaces, boolean isRenamed, long released) {
@@ -57,7 +57,7 @@ public record Candidate(
         /** Another agent of that name has a session. */
         OTHER_IS_ALIVE,
 
-        /** Another agent last used that name, and nothing proves that it runs no VMs. */
+        /** Another agent last used that name, and nothing proves that it runs no VMs, or its vote is needed. */
         OTHER_MAY_BE_ALIVE,
 
         /** The node has no record, and the configuration names another one. */
@@ -87,9 +87,8 @@ public record Candidate(
         }
         boolean isFree = stored.isEmpty()
                 || record.incarnation() == 0
-                || (record.fencing() == FencingState.FENCED
-                        && (record.proof().isOff() || record.incarnation() == released))
-                || record.fencing() == FencingState.LEFT;
+                || record.isConfirmedOff()
+                || record.incarnation() == released;
         if (!isFree && !hasReplaced && !isOwn(last)) {
             return new Entry.Refused(Refusal.OTHER_MAY_BE_ALIVE, last.grpcAddress(), last.folder());
         }
@@ -97,6 +96,8 @@ public record Candidate(
         return new Entry.Joins(NodeRecordBuilder.builder(record.joined())
                 .incarnation(before + 1)
                 .home(first.home())
+                // The agent may fail before any coordinator has heard it, and its host would then pass for dead.
+                .host(record.host().updatedBy(first.host()))
                 .build());
     }
 

@@ -2,11 +2,14 @@ package io.drover.node;
 
 import io.drover.coordination.Candidate;
 import io.drover.model.NodeId;
+import io.drover.model.node.HostEndpoint;
+import io.drover.model.node.HostIdentity;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeHome;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.NodeRecordBuilder;
 import io.drover.model.report.LocalFolder;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -68,12 +71,14 @@ public record Identity(
      * Returns the node as a candidate for joining.
      *
      * @param joinedAs the incarnation this process last joined with; 0 if none
+     * @param endpoints where its host can be probed, as far as that is known yet
      */
-    Candidate candidate(long joinedAs) {
+    Candidate candidate(long joinedAs, List<HostEndpoint> endpoints) {
         NodeRecord unseen = isWitness ? NodeRecord.unseenWitness(id) : NodeRecord.unseen(id, isVoter);
         NodeRecord first = NodeRecordBuilder.builder(unseen)
                 .incarnation(Math.max(joinedAs, folder.lastIncarnation()))
                 .home(home())
+                .host(new HostIdentity("", endpoints))
                 .build();
         return new Candidate(
                 first,

@@ -121,7 +121,7 @@ final class Joining {
         loop.when(
                 NameTakeover.join(
                         ports.coordination().records(),
-                        self.candidate(incarnation),
+                        self.candidate(incarnation, ports.hosts().ownEndpoints()),
                         candidate -> ports.coordination().membership().join(candidate, self::announcement, superseded)),
                 (record, failure) -> {
                     if (isStopped) {

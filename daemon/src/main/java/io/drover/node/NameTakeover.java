@@ -3,11 +3,14 @@ package io.drover.node;
 import io.drover.coordination.Candidate;
 import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.coordination.RecordStore;
 import io.drover.coordination.Versioned;
 import io.drover.model.NodeId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.node.ProofKind;
+import io.drover.model.node.VoterSet;
 import io.drover.model.vm.VmRecord;
 import io.drover.node.port.Failures;
 import java.util.concurrent.CompletableFuture;
@@ -15,14 +18,19 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /**
- * Lets a new host join under the name of a fenced one. A fenced host that shows signs of life keeps its VMs, and the
- * new host would start them a second time. So it has to wait until the cluster has released them. Thread-safe.
+ * Lets a new host join under the name of one that is gone, once the cluster can do without that one. Thread-safe.
+ *
+ * <p>A fenced host that shows signs of life keeps its VMs, and the new host would start them a second time. So it has to
+ * wait until the cluster has released them.
+ *
+ * <p>The new host also lacks the old one's saved voter state. While the other voters have no majority, nobody could give
+ * it a vote or fence it, and it would keep out the very host whose return restores quorum.
  */
 public final class NameTakeover {
     private NameTakeover() {}
 
     /**
-     * Tries to join. If another host had the name last, it reads whether that one has lost its VMs, and tries again.
+     * Tries to join. If another host had the name last, it reads whether that one is needed, and tries again.
      *
      * @param attempt calls the coordination service once
      * @return fails like the last attempt
@@ -43,15 +51,33 @@ public final class NameTakeover {
         });
     }
 
-    /** A fenced incarnation gets no VMs, so the answer stays true. */
     private static CompletionStage<Long> released(RecordStore store, NodeId id) {
         return store.read(RecordKey.of(id))
                 .thenCompose(found -> found.map(Versioned::value)
-                        .filter(node -> node.fencing() == FencingState.FENCED)
-                        .map(node -> keepsVms(store, id).thenApply(keeps -> keeps ? 0L : node.incarnation()))
+                        .filter(node -> node.fencing() == FencingState.FENCED || node.fencing() == FencingState.LEFT)
+                        .map(node -> isNeeded(store, node).thenApply(needed -> needed ? 0L : node.incarnation()))
                         .orElseGet(() -> CompletableFuture.completedStage(0L)));
     }
 
+    private static CompletionStage<Boolean> isNeeded(RecordStore store, NodeRecord gone) {
+        CompletionStage<Boolean> mayRunVms = gone.proof() == ProofKind.LEASE_EXPIRED
+                ? keepsVms(store, gone.id())
+                : CompletableFuture.completedStage(false);
+        return mayRunVms.thenCombine(isVoteNeeded(store, gone.id()), Boolean::logicalOr);
+    }
+
+    private static CompletionStage<Boolean> isVoteNeeded(RecordStore store, NodeId id) {
+        return store.read(RecordKey.VOTERS).thenCombine(store.list(RecordKind.LIVE), (found, live) -> {
+            VoterSet voters = found.map(Versioned::value).orElse(VoterSet.NONE);
+            long others = live.stream()
+                    .map(session -> session.value().id())
+                    .filter(node -> !node.equals(id) && voters.members().contains(node))
+                    .count();
+            return voters.members().contains(id) && others < voters.majority();
+        });
+    }
+
+    /** A fenced incarnation gets no VMs, so the answer no stays true. */
     private static CompletionStage<Boolean> keepsVms(RecordStore store, NodeId id) {
         return store.read(RecordKey.assignmentsOf(id))
                 .thenCompose(assignments -> assignments.stream()

@@ -6,6 +6,8 @@ import io.drover.coordination.Candidate.Entry;
 import io.drover.coordination.Candidate.Refusal;
 import io.drover.model.NodeId;
 import io.drover.model.node.FencingState;
+import io.drover.model.node.HostEndpoint;
+import io.drover.model.node.HostIdentity;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeHome;
 import io.drover.model.node.NodeRecord;
@@ -77,6 +79,31 @@ class CandidateTest {
 
         assertJoins(candidate.enter(Optional.empty(), Optional.empty(), 0), FIRST, 51);
         assertJoins(candidate.enter(joined(FIRST), Optional.empty(), HIGHEST), FIRST, 51);
+    }
+
+    @Test
+    void joinStoresWhereTheHostCanBeProbedAndKeepsWhatItDoesNotKnowYet() {
+        List<HostEndpoint> before = List.of(new HostEndpoint("smb://10.0.0.9:445", "a1b2"));
+        List<HostEndpoint> now = List.of(new HostEndpoint("smb://10.0.0.1:445", "a1b2"));
+
+        assertThat(hostAfterJoin(HostIdentity.UNKNOWN, now)).isEqualTo(new HostIdentity("", now));
+        assertThat(hostAfterJoin(new HostIdentity("HV1", before), now)).isEqualTo(new HostIdentity("HV1", now));
+        assertThat(hostAfterJoin(new HostIdentity("HV1", before), List.of()))
+                .isEqualTo(new HostIdentity("HV1", before));
+    }
+
+    private static HostIdentity hostAfterJoin(HostIdentity stored, List<HostEndpoint> known) {
+        Entry entry = Candidate.of(NodeRecordBuilder.builder(of(FIRST))
+                        .host(new HostIdentity("", known))
+                        .build())
+                .enter(
+                        joined(FIRST)
+                                .map(node -> NodeRecordBuilder.builder(node)
+                                        .host(stored)
+                                        .build()),
+                        Optional.empty(),
+                        HIGHEST);
+        return ((Entry.Joins) entry).next().host();
     }
 
     @Test

@@ -18,8 +18,12 @@ import java.util.concurrent.CompletionStage;
 
 /** What is around a node without others: no fencing devices, and no voters but itself. */
 public final class Alone implements Power, HostProbes, VoterCalls {
+    private final List<HostEndpoint> ownEndpoints;
+
     /** Nobody is there. */
-    public Alone() {}
+    public Alone(HostEndpoint... ownEndpoints) {
+        this.ownEndpoints = List.of(ownEndpoints);
+    }
 
     @Override
     public Collection<NodeId> nodes() {
@@ -60,7 +64,7 @@ public final class Alone implements Power, HostProbes, VoterCalls {
 
     @Override
     public List<HostEndpoint> ownEndpoints() {
-        return List.of();
+        return ownEndpoints;
     }
 
     @Override

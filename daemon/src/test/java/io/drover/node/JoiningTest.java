@@ -10,6 +10,7 @@ import io.drover.coordination.NotAdmittedException;
 import io.drover.coordination.RecordKey;
 import io.drover.coordination.RecordStore;
 import io.drover.model.NodeId;
+import io.drover.model.node.HostEndpoint;
 import io.drover.model.node.LiveNode;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
@@ -28,6 +29,7 @@ import org.junit.jupiter.api.Test;
 /** What becomes of an agent whose name may stand for another one. */
 class JoiningTest {
     private static final NodeId SELF = new NodeId("a");
+    private static final HostEndpoint ENDPOINT = new HostEndpoint("smb://10.0.0.1:445", "a1b2");
 
     private final TestLoop loop = new TestLoop();
     private final TestLog log = new TestLog();
@@ -52,7 +54,7 @@ class JoiningTest {
                     },
                     (address, report, orders) -> {},
                     new Alone(),
-                    new Alone(),
+                    new Alone(ENDPOINT),
                     log,
                     new NodeObserver() {}),
             new RecordReader(loop, records, log),
@@ -128,6 +130,16 @@ class JoiningTest {
         loop.pass(Duration.ofSeconds(2));
 
         assertThat(votersAtJoin).containsExactly(replaced);
+    }
+
+    @Test
+    void hostCanBeProbedBeforeItsAgentHasReported() {
+        joining.start();
+        loop.pass(Duration.ofSeconds(1));
+
+        assertThat(joined)
+                .singleElement()
+                .satisfies(node -> assertThat(node.host().endpoints()).containsExactly(ENDPOINT));
     }
 
     /** The coordination service, which lets nobody in as long as there is a refusal. */
