@@ -253,9 +253,9 @@ final class Unaided {
         return voters.version() > 0 && withTheirState(voters.members()).size() < voters.majority();
     }
 
-    /** Leaves out the voters that have lost their disks, or whose names have passed to second agents that are gone. */
+    /** Leaves out the voters that have lost their disks, or whose names have passed to second agents, which never vote. */
     List<NodeId> withTheirState(Collection<NodeId> voters) {
-        List<NodeId> replaced = cluster.namesakes().ended();
+        List<NodeId> replaced = cluster.namesakes().takenNames();
         return voters.stream()
                 .filter(voter -> !replaced.contains(voter)
                         && !cluster.machine(voter).disk().hasForgottenVoters())
