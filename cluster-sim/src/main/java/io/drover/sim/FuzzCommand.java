@@ -62,7 +62,7 @@ public final class FuzzCommand implements Callable<Integer> {
                     "Which faults may occur: swarm (all but outsider and plans), crashes, partitions, freezes, zookeeper, hosts,"
                             + " releases, fencing, leases, voters, disks, moves, handovers, belonging, lengths,"
                             + " minority, versions, replacements, storage, harm, outsider, identities, memory, plans,"
-                            + " witness, shares, files, updates, power, silence, health, replicas, windows; all: each in turn, by seed; default swarm, with --defect"
+                            + " witness, shares, files, updates, power, silence, health, replicas, windows; all: swarm for every fifth seed, and the others in turn; default swarm, with --defect"
                             + " the one that meets it soonest."
                             + " Each seed enables a random subset.")
     private @Nullable String profile;
@@ -134,8 +134,7 @@ public final class FuzzCommand implements Callable<Integer> {
     }
 
     private Profile profileOf(long seed) {
-        List<Profile> all = List.of(Profile.values());
-        return profile == null ? Profile.SWARM : all.get(Math.floorMod(seed, all.size()));
+        return profile == null ? Profile.SWARM : Profile.inTurn(seed);
     }
 
     private Range range() {

@@ -1,6 +1,7 @@
 package io.drover.sim.fuzz;
 
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Set;
 
 /**
@@ -404,11 +405,22 @@ public enum Profile {
             Trouble.DRAIN,
             Trouble.DISARM));
 
+    private static final int SWARM_EVERY = 5;
+
     @SuppressWarnings("ImmutableEnumChecker") // never modified, and only copies are returned
     private final EnumSet<Trouble> troubles;
 
     Profile(EnumSet<Trouble> troubles) {
         this.troubles = troubles;
+    }
+
+    /** Returns a seed's profile in a search of all. The swarm mixes most troubles, so it gets every fifth seed. */
+    public static Profile inTurn(long seed) {
+        if (Math.floorMod(seed, SWARM_EVERY) == 0) {
+            return SWARM;
+        }
+        List<Profile> others = List.copyOf(EnumSet.complementOf(EnumSet.of(SWARM)));
+        return others.get(Math.floorMod(seed - Math.floorDiv(seed, SWARM_EVERY) - 1, others.size()));
     }
 
     Set<Trouble> troubles() {
