@@ -31,7 +31,7 @@ public final class GuestTransfers {
     }
 
     /** Returns the other live host, if any, that ran the VM last and has this definition of it open. */
-    Optional<NodeId> registeredElsewhere(VmSpec spec) {
+    public Optional<NodeId> registeredElsewhere(VmSpec spec) {
         VmId vm = spec.id();
         if (!host.world.hasRegistrations()) {
             return Optional.empty();
@@ -43,9 +43,14 @@ public final class GuestTransfers {
                 .filter(last -> host.world.machine(last).isUp())
                 .filter(last -> !host.world.machine(last).hypervisor().shares().isDropped(vm))
                 .filter(last ->
-                        host.world.machine(last).hypervisor().transfers().isRegistered(vm))
+                        host.world.machine(last).hypervisor().transfers().holdsConfiguration(vm))
                 .filter(last ->
                         host.world.machine(last).hypervisor().registrations().has(spec));
+    }
+
+    private boolean holdsConfiguration(VmId vm) {
+        Guest guest = host.guests.get(vm);
+        return guest != null && isRegistered(vm) && !guest.hasLostHandles;
     }
 
     private boolean isRegistered(VmId vm) {
