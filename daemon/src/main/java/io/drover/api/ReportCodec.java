@@ -201,6 +201,7 @@ public final class ReportCodec {
                 .setWaitsFor(isForDependencies ? LegacyMessages.DEPENDENCIES : guest.waitsFor())
                 .setWaitsForDependencies(isForDependencies)
                 .setShuttingDown(guest.awaited().kind() == GuestWait.Kind.SHUTDOWN)
+                .setLockedOut(guest.awaited().kind() == GuestWait.Kind.LOCKED_OUT)
                 .setMoveExtended(guest.move().filter(MoveProgress::isExtended).isPresent())
                 .setWarmingUp(guest.isWarmingUp())
                 .setHypervisorId(guest.identifier())
@@ -309,7 +310,10 @@ public final class ReportCodec {
         boolean isForDependencies = message.hasWaitsForDependencies()
                 ? message.getWaitsForDependencies()
                 : LegacyMessages.isDependencies(message.getWaitsFor());
-        GuestWait other = message.getShuttingDown() ? GuestWait.SHUTDOWN : GuestWait.onHost(message.getWaitsFor());
+        GuestWait forStart = message.getLockedOut()
+                ? new GuestWait(GuestWait.Kind.LOCKED_OUT, message.getWaitsFor())
+                : GuestWait.onHost(message.getWaitsFor());
+        GuestWait other = message.getShuttingDown() ? GuestWait.SHUTDOWN : forStart;
         return new GuestReport(
                 new VmId(message.getVm()),
                 Enums.GUEST_STATE.fromProto(message.getState()),

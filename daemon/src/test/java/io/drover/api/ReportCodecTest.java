@@ -106,6 +106,14 @@ class ReportCodecTest {
     }
 
     @Test
+    void startThatIsLockedOutStaysSoOnTheWire() {
+        NodeReport report =
+                with(new GuestWait(GuestWait.Kind.LOCKED_OUT, "its files"), "no result", ProbeStatus.Finding.TRANSIENT);
+
+        assertThat(ReportCodec.fromProto(ReportCodec.toProto(report))).isEqualTo(report);
+    }
+
+    @Test
     void olderReleasesGetTheirWordsAndAreUnderstoodByThem() {
         NodeReport reworded =
                 with(new GuestWait(GuestWait.Kind.DEPENDENCIES, "others"), "no result", ProbeStatus.Finding.UNCHECKED);

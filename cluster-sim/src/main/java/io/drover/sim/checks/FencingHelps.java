@@ -7,6 +7,7 @@ import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeRecord;
 import io.drover.model.vm.GuestState;
+import io.drover.model.vm.Phase;
 import io.drover.model.vm.VmRecord;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
@@ -18,10 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
- * A host is powered off only on request, or if it holds the disks of a highly available VM that another host could
- * start. Handles are closed only for a VM that another host is to start, and never under a guest whose host shows signs
+ * A host is powered off only on request, or if it holds the disks or the configuration of a highly available VM that
+ * another host could start. If it runs other VMs, it must have had the time to save its highly available ones. Handles are closed only for a VM that another host is to start, and never under a guest whose host shows signs
  * of life.
  */
 final class FencingHelps extends Invariant {
@@ -30,6 +32,9 @@ final class FencingHelps extends Invariant {
     /** The age that a probe, its report and the resulting order may have together, in nanoseconds. */
     private static final long NEWS = 20_000_000_000L;
 
+    /** The least time that a host needs to save a guest that it has kept paused for long enough, in nanoseconds. */
+    private static final long SAVING = 25_000_000_000L;
+
     private final World world;
     private final Executions executions;
     private final Reachability reachability;
@@ -37,6 +42,14 @@ final class FencingHelps extends Invariant {
 
     /** The silent hosts that keep a VM from starting elsewhere. */
     private final RecentFacts<NodeId> blocking;
+
+    /** The hosts whose other VMs are no reason to wait. */
+    private final RecentFacts<NodeId> overdue;
+
+    private final Map<NodeId, Long> renewedAt = new HashMap<>();
+
+    /** Since when each host has been running each guest that would not fail over. */
+    private final Map<NodeId, Map<VmId, Long>> othersSince = new HashMap<>();
 
     private final RecentFacts<VmId> owned;
 
@@ -51,6 +64,7 @@ final class FencingHelps extends Invariant {
         this.executions = executions;
         this.reachability = reachability;
         this.blocking = new RecentFacts<>(world.kernel(), NEWS);
+        this.overdue = new RecentFacts<>(world.kernel(), NEWS);
         this.owned = new RecentFacts<>(world.kernel(), NEWS);
     }
 
@@ -64,6 +78,7 @@ final class FencingHelps extends Invariant {
                     requested.add(node.id());
                     // The node may rejoin before the next poll, while the requested order is still on its way.
                     blocking.note(node.id());
+                    overdue.note(node.id());
                 }
             } else if (change.before() instanceof VmRecord vm
                     && !vm.phase().nodes().isEmpty()) {
@@ -81,6 +96,22 @@ final class FencingHelps extends Invariant {
     }
 
     private void follow(NodeId host) {
+        long now = world.kernel().now();
+        if (cluster.isRenewing(host)) {
+            renewedAt.put(host, now);
+        }
+        long silentSince = renewedAt.getOrDefault(host, 0L);
+        long keepPaused = world.ensemble()
+                .truth(RecordKey.CONFIG)
+                .orElse(cluster.plan().settings())
+                .lease()
+                .keepPaused()
+                .toNanos();
+        // The cluster cannot know of a guest that began to run as its host fell silent.
+        boolean runsOthers = followOthers(host, now).values().stream().anyMatch(since -> since < silentSince - NEWS);
+        if (requested.contains(host) || !runsOthers || now - silentSince >= keepPaused + SAVING) {
+            overdue.note(host);
+        }
         if (cluster.machine(host).isPowered()
                 && (requested.contains(host)
                         || (!cluster.isRenewing(host)
@@ -90,14 +121,40 @@ final class FencingHelps extends Invariant {
         }
     }
 
-    /** Nobody can tell whether open disks are still those of an earlier owner, or whether the silent one has them by now. */
+    private Map<VmId, Long> followOthers(NodeId host, long now) {
+        Set<VmId> running = cluster.machine(host).hypervisor().executing().stream()
+                .filter(vm -> executions
+                        .record(vm)
+                        .filter(record -> record.spec().isProtected())
+                        .isEmpty())
+                .collect(Collectors.toSet());
+        Map<VmId, Long> since = othersSince.computeIfAbsent(host, unused -> new HashMap<>());
+        since.keySet().retainAll(running);
+        running.forEach(vm -> since.putIfAbsent(vm, now));
+        return since;
+    }
+
     private boolean blocks(NodeId host, VmRecord vm) {
+        return (hasDisks(host, vm) || hasConfiguration(host, vm)) && new Seating(cluster).couldFailOver(vm.id(), host);
+    }
+
+    /** The VM's new owner cannot import a configuration in place while the host has that registered. */
+    private boolean hasConfiguration(NodeId host, VmRecord vm) {
+        return vm.phase() instanceof Phase.Placed placed
+                && executions.hosts(vm.id()).isEmpty()
+                && cluster.machine(placed.owner())
+                        .hypervisor()
+                        .transfers()
+                        .registeredElsewhere(vm.spec())
+                        .equals(Optional.of(host));
+    }
+
+    /** Nobody can tell whether open disks are still those of an earlier owner, or whether the silent one has them by now. */
+    private boolean hasDisks(NodeId host, VmRecord vm) {
         return world.storage()
-                        .openFor(vm.id(), world.kernel().now())
-                        .filter(holder ->
-                                holder.equals(host) || vm.phase().nodes().contains(host))
-                        .isPresent()
-                && new Seating(cluster).couldFailOver(vm.id(), host);
+                .openFor(vm.id(), world.kernel().now())
+                .filter(holder -> holder.equals(host) || vm.phase().nodes().contains(host))
+                .isPresent();
     }
 
     @Override
@@ -110,6 +167,8 @@ final class FencingHelps extends Invariant {
         follow(host);
         if (!blocking.wasTrue(host)) {
             broken(host + " is powered off" + activity(machine) + ", although that frees no VM");
+        } else if (!overdue.wasTrue(host)) {
+            broken(host + " is powered off with its other VMs, before it could save the highly available ones");
         }
     }
 

@@ -137,6 +137,11 @@ final class HistoryGenerator {
                 moments.addAll(first.failover(owner, 5 * SECOND));
             }
         }
+        if (profile == Profile.SILENCE && dice.of("other VMs").chance(0.4)) {
+            for (NodeId node : nodes) {
+                moments.add(Chance.at(SECOND, new Act.Bystander(node)));
+            }
+        }
         if (profile == Profile.UPDATES) {
             moments.addAll(new UpdateTroubles(new Chance(dice.of("update"), nodes, vms)).until(end));
         }

@@ -155,6 +155,11 @@ public final class SimHypervisor {
                 && shares.serves(guest);
     }
 
+    /** Returns the guests that are running here, including those that the cluster does not know. */
+    public List<VmId> executing() {
+        return guests.keySet().stream().filter(this::isExecuting).toList();
+    }
+
     /** Returns whether any guest is running here. */
     public boolean isExecutingAny() {
         return guests.values().stream().anyMatch(guest -> guest.state.isExecuting());

@@ -184,6 +184,13 @@ class PlantedMistakesTest {
                         Profile.SILENCE,
                         500),
                 mistake(
+                        "a host with other VMs gets no time to save its highly available ones",
+                        "engine.coordinator.failover.TimeToSave",
+                        "time.isZero() ||",
+                        "true ||",
+                        Profile.SILENCE,
+                        500),
+                mistake(
                         "an unreachable host keeps its handles",
                         RULE,
                         "? HandleLimit.ONCE",

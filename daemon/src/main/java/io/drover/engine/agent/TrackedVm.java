@@ -159,7 +159,7 @@ final class TrackedVm {
             return GuestWait.DEPENDENCIES;
         }
         if (startWait.isWaiting() && known.isAssigned() && !is(GuestState.RUNNING)) {
-            return GuestWait.onHost(startWait.awaited());
+            return startWait.awaited();
         }
         if (shutdown.isUnderWay() && !isOff()) {
             return GuestWait.SHUTDOWN;

@@ -21,6 +21,8 @@ public record GuestWait(Kind kind, String text) {
         DEPENDENCIES,
         /** The guest, which has accepted a request to shut down and still has time. */
         SHUTDOWN,
+        /** The host that has its files open. Its start has kept finding them locked, and this node cannot free them. */
+        LOCKED_OUT,
         /** Its host or its storage. */
         HOST
     }

@@ -20,6 +20,8 @@ import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.problem.Cause;
 import io.drover.model.report.DiskUse;
+import io.drover.model.report.GuestWait;
+import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
@@ -34,9 +36,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Applies the {@link FencingRule} to a node that is fenced or being fenced. Used by one thread, for one view. */
 public final class SilentHost {
-    /** How long after the fencing a VM may wait for the host to save its other guests. */
-    private static final Duration SAVING = Duration.ofSeconds(30);
-
     private final ClusterView view;
     private final NodeView node;
     private final HostEvidence evidence;
@@ -82,7 +81,7 @@ public final class SilentHost {
      */
     boolean yieldsToOtherVm(VmRecord vm) {
         return node.record().departures().stream()
-                        .anyMatch(at -> Duration.between(at, view.now()).abs().compareTo(SAVING) < 0)
+                        .anyMatch(at -> Duration.between(at, view.now()).abs().compareTo(TimeToSave.SAVING) < 0)
                 && awaitedPriorities().stream()
                         .anyMatch(other -> other.compareTo(vm.spec().priority()) <= 0)
                 && isRoomShort();
@@ -120,9 +119,44 @@ public final class SilentHost {
                 .closing();
     }
 
-    /** Returns whether a power-off would let one of the host's VMs start elsewhere. */
+    /** Returns whether a power-off would let a VM start elsewhere, and nothing gentler is left to wait for. */
     boolean needsPowerOff() {
-        return keptVms().stream().anyMatch(this::isWanted);
+        return (locksOutAVm() || keptVms().stream().anyMatch(this::isWanted)) && TimeToSave.isOver(node, view);
+    }
+
+    /**
+     * A VM that has left may still need files that the host keeps open: its configuration, where that is imported in
+     * place, or its disks, if the host passed for dead. Its new owner has then tried in vain to have them closed.
+     */
+    private boolean locksOutAVm() {
+        return node.record().fencing() == FencingState.FENCED
+                && view.settings().failover().isArmed(view.now())
+                && ruling(DiskUse.OPEN, Benefit.IF_DISKS_ARE_OPEN).mayPowerOff()
+                && view.vms().unsettledOrAbsent().stream().anyMatch(vm -> isLockedOut(vm) && wasLastHere(vm));
+    }
+
+    private boolean isLockedOut(VmRecord vm) {
+        return vm.spec().isProtected()
+                && ClosingOrders.isToStart(vm)
+                && vm.phase() instanceof Phase.Placed placed
+                && view.node(placed.owner())
+                        .filter(owner -> NodeStates.isHeard(owner, view.now()))
+                        .flatMap(owner -> owner.guest(vm.id()))
+                        .filter(guest -> guest.awaited().kind() == GuestWait.Kind.LOCKED_OUT)
+                        .isPresent();
+    }
+
+    /** A VM's traits name the host that last had it registered, through any number of owners that could not start it. */
+    private boolean wasLastHere(VmRecord vm) {
+        boolean hasJustLeft =
+                vm.isFailedOver() && vm.lastFailover().orElseThrow().node().equals(node.id());
+        // The oldest formats say nothing of where a VM has been, so any fenced host may have it.
+        boolean isUnrecorded = view.settings().featureLevel() < FeatureLevel.FAILOVER_HISTORY;
+        return ClosingOrders.computerOf(node, vm)
+                .filter(computer -> hasJustLeft
+                        || isUnrecorded
+                        || computer.equalsIgnoreCase(vm.spec().traits().host()))
+                .isPresent();
     }
 
     /** Returns whether only this host's open disks keep a VM from starting elsewhere. */

@@ -1,5 +1,6 @@
 package io.drover.engine.coordinator.status;
 
+import io.drover.engine.coordinator.failover.TimeToSave;
 import io.drover.engine.coordinator.view.ClusterView;
 import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
@@ -40,14 +41,16 @@ final class FencingTimes {
                 .allMatch(node -> node.abilities().failover().canFenceCoordinator());
     }
 
-    /** Returns the time for a host that hangs or crashes. A fencing device does not turn it off before its lease ends. */
+    /** Returns the time for a host that hangs or crashes. A fencing device does not turn it off before its lease and its {@link TimeToSave} end. */
     Duration byLease(NodeView node) {
         LeaseTerms terms = view.settings().longestLease();
         Duration lease = node.record().mayHoldEarlierLease()
                 ? terms.duration().plus(LongPromise.LONGER_MOST)
                 : TimeOrder.longer(terms.duration(), node.abilities().failover().lease());
         Duration detection = TimeOrder.longer(view.settings().failover().suspectAfter(), election(node));
-        return TimeOrder.longer(lease, detection).plus(terms.killTime()).plus(terms.granularity());
+        Duration fencing =
+                TimeOrder.longer(lease, detection).plus(terms.killTime()).plus(terms.granularity());
+        return byDevice(node).isPresent() ? fencing.plus(TimeToSave.of(node, view)) : fencing;
     }
 
     /** Returns the time for a host that loses power; empty if it has no working fencing device. */

@@ -1,0 +1,148 @@
+package io.drover.sim.scenario;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.drover.model.VmId;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** When a fencing device powers off node3, which runs the highly available VM db and fails at 40 s. */
+class PowerOffTest {
+    private static final String CUT_OFF = "{at: 40s, network: {node: node3, up: false}}";
+    private static final String CRASH = "{at: 40s, blueScreen: {node: node3}}";
+    private static final String CLOSING = "failover.closeHandles: true";
+
+    /** What else the host runs. */
+    enum Other {
+        NOTHING("", "", ""),
+        STOPPED_VM(", {name: dc, owner: node3, localDisk: 40GiB, care: moved, state: off}", "", ""),
+        MIGRATION_ONLY(", {name: dc, owner: node3, localDisk: 40GiB, care: moved}", "", ""),
+        MONITOR_ONLY(", {name: dc, owner: node3, localDisk: 40GiB, care: watched}", "", ""),
+        UNKNOWN("", "{at: 2s, bystander: {node: node3}}, ", ""),
+        ROLE("", "", "windowsCluster: {nodes: [node3], roles: [{name: dc, owner: node3}]}");
+
+        private final String vm;
+        private final String step;
+        private final String key;
+
+        Other(String vm, String step, String key) {
+            this.vm = vm;
+            this.step = step;
+            this.key = key;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "MIGRATION_ONLY, 8, failover.closeHandles: true",
+        "MIGRATION_ONLY, 5, failover.closeHandles: true",
+        "MONITOR_ONLY, 6, failover.closeHandles: false",
+        "UNKNOWN, 7, failover.strictFencing: true",
+        "UNKNOWN, 2, failover.closeHandles: true",
+        "ROLE, 8, failover.closeHandles: false",
+        "UNKNOWN, 8, lease.keepPaused: 90s",
+        "UNKNOWN, 8, lease.killTime: 6s"
+    })
+    void hostWithOtherVmsStaysOnIfItsSaveFreesTheDisks(Other other, int level, String setting) {
+        assertThat(powerOffs(play(other, level, setting, CUT_OFF))).isZero();
+    }
+
+    @Test
+    void hostWithOtherVmsStaysOnWhileItsWatchdogProcessSaves() {
+        String steps = CUT_OFF + ", {at: 40s, process: {node: node3, action: kill}}";
+
+        assertThat(powerOffs(play(Other.UNKNOWN, 8, CLOSING, steps))).isZero();
+    }
+
+    @Test
+    void hostWithOtherVmsStaysOnWhileItSavesOneVmAfterAnother() {
+        String vms = IntStream.rangeClosed(1, 60)
+                .mapToObj(number -> ", {name: vm" + number + ", memory: 512MiB, owner: node3, share: vms}")
+                .collect(Collectors.joining());
+
+        assertThat(powerOffs(play(vms, "", 8, CLOSING, Other.UNKNOWN.step + CUT_OFF)))
+                .isZero();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"MIGRATION_ONLY", "MONITOR_ONLY", "UNKNOWN", "ROLE"})
+    void crashedHostWithOtherVmsIsPoweredOffAfterTheTimeToSave(Other other) {
+        Result result = play(other, 8, CLOSING, CRASH);
+
+        assertThat(powerOffs(result)).isOne();
+        assertThat(outage(result)).isBetween(Duration.ofSeconds(48), Duration.ofSeconds(56));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"NOTHING", "STOPPED_VM"})
+    void crashedHostWithoutOtherGuestsIsPoweredOffWhenItsLeaseEnds(Other other) {
+        assertThat(outage(play(other, 8, CLOSING, CRASH))).isLessThan(Duration.ofSeconds(20));
+    }
+
+    @Test
+    void hostThatIsOffGetsNoTimeToSave() {
+        Result result = play(Other.MIGRATION_ONLY, 8, CLOSING, "{at: 40s, power: {node: node3, on: false}}");
+
+        assertThat(outage(result)).isLessThan(Duration.ofSeconds(8));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+    5 | failover.closeHandles: false                              | true
+    2 | failover.closeHandles: false                              | true
+    5 | failover.closeHandles: true                               | false
+    5 | failover.closeHandles: true, failover.strictFencing: true | true
+    """)
+    void hostIsPoweredOffIfNothingElseFreesTheConfiguration(int level, String settings, boolean serverCloses) {
+        String steps = "{at: 3s, fileServer: {keeps: 2h, closes: " + serverCloses + "}}, " + CUT_OFF;
+
+        assertThat(powerOffs(play(Other.UNKNOWN, level, settings, steps))).isOne();
+    }
+
+    @Test
+    void hostThatPassedForDeadIsPoweredOffIfItsVmStillWaitsWhenTheDeviceAnswers() {
+        String steps = "{at: 39s, device: {node: node3, mood: silent}}, " + CRASH
+                + ", {at: 41s, fileServer: {keeps: 2h, closes: false}}, {at: 80s, device: {node: node3, mood: well}}"
+                + ", {at: 100s, fileServer: {keeps: 2h, closes: true}}";
+
+        assertThat(powerOffs(play(Other.NOTHING, 8, CLOSING, steps))).isOne();
+    }
+
+    private static long powerOffs(Result result) {
+        return result.journal().stream()
+                .filter(line -> line.contains("node3 has no power: its fencing device"))
+                .count();
+    }
+
+    private static Duration outage(Result result) {
+        return result.vms().get(new VmId("db")).longestOutage();
+    }
+
+    private static Result play(Other other, int level, String settings, String steps) {
+        return play(other.vm, other.key, level, settings, other.step + steps);
+    }
+
+    private static Result play(String vms, String key, int level, String settings, String steps) {
+        String text = """
+                nodes: {count: 3, fencing: device, disk: 200GiB}
+                registrations: true
+                atomicSwitchOver: true
+                featureLevel: %d
+                settings: {lease.blip: 10s, %s}
+                %s
+                vms: [{name: db, owner: node3, share: vms}%s]
+                timeline: [{at: 1s, fileServer: {keeps: 2h, closes: true}}, %s]
+                until: 4m
+                expect: {vms: {db: {node: [node1, node2], state: running}}}
+                """.formatted(level, settings, key, vms, steps);
+        Result result = Play.play(ScenarioReader.read(text, Path.of("power-off.yaml")), 20_000);
+        assertThat(result.broken()).isEmpty();
+        return result;
+    }
+}
