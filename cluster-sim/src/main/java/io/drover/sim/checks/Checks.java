@@ -34,6 +34,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     private final NoHarm noHarm;
     private final Reachability reachability;
     private final RivalCopies rivals;
+    private final VoterShortage voterShortage;
     private final List<Invariant> invariants = new ArrayList<>();
     private final Map<FileRule, FileInvariant> fileInvariants = new EnumMap<>(FileRule.class);
     private final List<Violation> violations = new ArrayList<>();
@@ -43,6 +44,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     private Checks(SimCluster cluster) {
         this.cluster = cluster;
         this.rivals = new RivalCopies(cluster);
+        this.voterShortage = new VoterShortage(cluster);
         this.reachability = new Reachability(cluster);
         this.executions = new Executions(cluster, reachability, judgements);
         this.noHarm = new NoHarm(cluster, judgements);
@@ -261,6 +263,7 @@ public final class Checks implements Truth, Ensemble.Observer {
     public void committed(NodeId writer, Optional<Long> epoch, List<Ensemble.Changed> changed) {
         invariants.forEach(each -> each.committed(writer, epoch, changed));
         for (Ensemble.Changed change : changed) {
+            voterShortage.changed(change);
             if (change.before() instanceof ClusterSettings before && change.after() instanceof ClusterSettings after) {
                 progressed(
                         before.maintenanceRun().orElse(Maintenance.NONE),
@@ -289,6 +292,10 @@ public final class Checks implements Truth, Ensemble.Observer {
         return rivals;
     }
 
+    public VoterShortage voterShortage() {
+        return voterShortage;
+    }
+
     private void afterStep() {
         long now = cluster.world().kernel().now();
         noHarm.lookIfRenewalStrayed(now);
@@ -296,6 +303,7 @@ public final class Checks implements Truth, Ensemble.Observer {
             lookedAt = now;
             reachability.poll(now);
             rivals.poll(now);
+            voterShortage.poll(now);
             invariants.forEach(each -> each.poll(now));
         }
     }

@@ -18,9 +18,9 @@ public enum Excuse {
     CARE_JUST_LOWERED("a host cannot know yet that a VM's care was lowered, or that it was removed"),
     CARE_UNREADABLE("a host cannot read the record of a VM that is on its list"),
     RESET_WHEN_HUNG("a hung guest with resetAfter is turned off"),
-    SEEMS_TO_FAIL("a migration is cancelled while messages, reads or hypervisor calls fail at random"),
+    SEEMS_TO_FAIL("a migration is cancelled after a random fault has hit a connection, read or call of its hosts"),
     LEFT_RUNNING("a drain leaves VMs on its host that it was told to leave, or that may not go"),
-    STOPPED_BY_A_PERSON("a VM stays off in a cluster that somebody has disarmed or stopped"),
+    STOPPED_BY_A_PERSON("a VM stays off in a cluster that somebody has stopped"),
     HANDLED_BY_A_PERSON("a VM stays as somebody has left it: saved, paused, moved or removed"),
     CONFLICTING_COPY("a copy runs in a VM's place, or has run there since the VM went off"),
     STARTED_ONLY_BY_A_PERSON("a VM's care or priority leaves its start to a person"),
@@ -30,7 +30,7 @@ public enum Excuse {
     REMOVAL_NOT_TESTED("the host with room for a VM has a stale registration with checkpoints, and no test failover"),
     VOTERS_LOST("most voters have lost their disks, so that the quorum has to be forced"),
     SAVED_FOR_REBOOT("a VM that an update has saved waits 30 minutes for its host to return from the reboot"),
-    ONLY_VOTER("a person boots the only voter, because no fencing device reports it off"),
+    ONLY_VOTER("a person boots a host that the quorum has come to depend on while others were away"),
     STRICT_FENCING("with strict fencing, a VM waits for the handles of a dead host that has no fencing device"),
     SWITCHED_OFF("a person switches on a host that the cluster cannot or must not power on again"),
     PATCH_NOT_EXERCISED(
@@ -40,7 +40,17 @@ public enum Excuse {
     PAUSED_BY_BOTH("a person pauses a node in Windows while Drover is about to, so that the pause passes for Drover's"),
     DRAINED_BY_A_PERSON(
             "a host counts as updated and stays paused in Windows, because a person has drained it in Drover"),
-    PROBLEM_OF_THE_SETUP("a problem lasts that the cluster's size, rules or feature level cause");
+    PROBLEM_OF_THE_SETUP("a problem lasts that the hosts' room, a rule, a VM's ties or the feature level really cause"),
+    HOST_SHUTS_DOWN("a guest is stopped, or its shutdown or migration is cut short, to end before its host does"),
+    HOST_IN_TROUBLE(
+            "a shutdown or migration is cut short on a host that has just lost its lease, agent, network or storage"),
+    DISARMED("a VM needs a start or a failover, and the cluster is disarmed"),
+    MAJORITY_OFF("a person boots a host, because all hosts are off, or half of the voters or ZooKeeper servers"),
+    NEWS_DELAYED("the cluster acts on outdated reports while messages, reads or calls fail at random"),
+    OLD_FEATURE_LEVEL("the feature level is too low to follow a guest that somebody has started or moved"),
+    RULES_LIMIT_ROOM("a move takes room that is kept for VMs which rules or possible owners may keep from using it"),
+    OLD_COPY_STARTED("Hyper-V has started the old copy of a replicated VM that was not prepared"),
+    HANGS_UNSEEN("up to ten seconds count as uptime, because the disks of a guest without a heartbeat hang");
 
     private final String meaning;
 

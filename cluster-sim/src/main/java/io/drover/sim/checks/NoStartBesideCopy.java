@@ -18,6 +18,7 @@ import java.util.LinkedHashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Drover does not start a VM while a copy runs in its place, or from disk if that copy ran last, unless an operator has
@@ -110,9 +111,15 @@ final class NoStartBesideCopy extends Invariant {
                     && find(copy).filter(GuestStatus::isReplica).isEmpty());
         }
         if (change.after().isExecuting() && !change.before().isInMemory() && !change.isLate()) {
-            known.stream()
+            long now = cluster.world().kernel().now();
+            Stream<Copy> overdue = replacing.entrySet().stream()
+                    .filter(since -> !cluster.world().isFair() && now - since.getValue() > LAG)
+                    .map(Map.Entry::getKey);
+            Stream.concat(known.stream(), overdue)
+                    .distinct()
                     .filter(copy -> copy.vm.equals(change.vm()) && !isOver(copy))
                     .filter(copy -> running.contains(copy) || change.before() != GuestState.SAVED)
+                    .filter(copy -> !excuses(Excuse.NEWS_DELAYED, !known.contains(copy)))
                     .forEach(copy -> broken(copy.vm + " " + change.why() + " on " + change.host()
                             + ", although a copy has taken its place on " + copy.host));
         }

@@ -40,6 +40,9 @@ final class NothingInVain extends Invariant {
     private final Map<OperationId, Long> decidedAt = new HashMap<>();
     private long changedAt;
 
+    /** When a record last changed while random faults were on. */
+    private long randomFaultsAt = -1;
+
     /** When a node last joined, or got its guard back. That brings room which a move under way could not count on. */
     private long joinedAt = -1;
 
@@ -89,14 +92,18 @@ final class NothingInVain extends Invariant {
 
     private void changed(VmRecord before, VmRecord after, long now) {
         Map<NodeId, Taking> left = taken.computeIfAbsent(after.id(), unused -> new HashMap<>());
-        if (!before.failures().equals(after.failures()) || !cluster.world().isFair()) {
+        boolean isFair = cluster.world().isFair();
+        if (!isFair) {
+            randomFaultsAt = now;
+        }
+        if (!before.failures().equals(after.failures())) {
             changedAt = now;
         } else if (before.phase() instanceof Phase.Migrating move
                 && isOwn(Optional.of(move.operation()))
                 && after.phase() instanceof Phase.Placed placed
                 && placed.owner().equals(move.target())) {
             check(after.id(), move.target(), "moves back to ");
-            if (moves.merge(after.id(), 1, Integer::sum) > MOST_MOVES) {
+            if (isFair && moves.merge(after.id(), 1, Integer::sum) > MOST_MOVES) {
                 broken(after.id() + " has been moved more than " + MOST_MOVES + " times for nobody's sake");
             }
             departures.computeIfAbsent(move.source(), unused -> new HashMap<>()).put(move.operation(), now);
@@ -116,7 +123,8 @@ final class NothingInVain extends Invariant {
         if (taking != null
                 && taking.at > Math.max(changedAt, cluster.disturbedAt())
                 && decidedAt.getOrDefault(taking.operation, taking.at) > joinedAt
-                && !hasNewRoom(host, taking.operation)) {
+                && !hasNewRoom(host, taking.operation)
+                && !excuses(Excuse.NEWS_DELAYED, taking.at <= randomFaultsAt)) {
             broken(vm + " " + what + host + ", from where the cluster took it at " + Journal.seconds(taking.at));
         }
     }

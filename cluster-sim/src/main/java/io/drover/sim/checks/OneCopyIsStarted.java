@@ -15,7 +15,7 @@ import java.util.TreeMap;
 
 /**
  * Drover starts a replicated VM only if its other copy is off or was started by Hyper-V at a boot. It neither starts, stops nor removes
- * that other copy. An old copy stays off if the preview promised that. No excuse applies.
+ * that other copy. An old copy stays off if the preview promised that.
  */
 final class OneCopyIsStarted extends Invariant {
     private final Map<VmId, ReplicaSide> promisedOff = new TreeMap<>();
@@ -59,7 +59,7 @@ final class OneCopyIsStarted extends Invariant {
         for (ReplicaSide other : cluster.world().replication().sides(vm)) {
             if (!other.node().equals(host)) {
                 judges();
-                if (other.isRunning() && !other.isStartedAtBoot()) {
+                if (other.isRunning() && !excuses(Excuse.OLD_COPY_STARTED, other.isStartedAtBoot())) {
                     broken(vm + " " + why + " on " + host + " while its other copy runs on " + other.node());
                 }
             }

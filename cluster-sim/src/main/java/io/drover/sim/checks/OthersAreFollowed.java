@@ -57,16 +57,20 @@ final class OthersAreFollowed extends Invariant {
     private void ended(Truth.Change change) {
         VmId vm = change.vm();
         boolean isAsked = executions.record(vm).flatMap(VmRecord::stopRequest).isPresent()
-                || executions.wasAskedToStop(vm, AFTERMATH)
-                || executions.mayBeReset(vm, change.host());
+                || executions.wasAskedToStop(vm, AFTERMATH);
         boolean isOnlyCopy = cluster.world().machines().stream()
                 .noneMatch(host -> host.hypervisor()
                         .state(vm)
                         .filter(GuestState::isInMemory)
                         .isPresent());
         boolean isByLease = cluster.machine(change.host()).page().isHeld();
-        boolean isByChoice = !isAsked && !isByLease && !change.isLate() && canAskOwner();
-        if (BY_DROVER.contains(change.why()) && isOnlyCopy && isByChoice) {
+        if (BY_DROVER.contains(change.why())
+                && isOnlyCopy
+                && !isAsked
+                && !isByLease
+                && !excuses(Excuse.RESET_WHEN_HUNG, executions.mayBeReset(vm, change.host()))
+                && !excuses(Excuse.LATE_CALL, change.isLate())
+                && !excuses(Excuse.OLD_FEATURE_LEVEL, !canAskOwner())) {
             broken("the only copy of " + vm + " " + change.why() + " on " + change.host() + "; its record says "
                     + executions
                             .record(vm)

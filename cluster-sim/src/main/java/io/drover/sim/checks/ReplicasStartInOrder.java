@@ -45,7 +45,7 @@ final class ReplicasStartInOrder extends Invariant {
                 // succeed.
                 boolean runsAsOldCopy =
                         cluster.world().replication().sides(needed).stream().anyMatch(ReplicaSide::isRunning);
-                if (host.equals(recovering.get(needed)) && !runsAsOldCopy) {
+                if (host.equals(recovering.get(needed)) && !excuses(Excuse.OLD_COPY_STARTED, runsAsOldCopy)) {
                     broken(vm.id() + " is assigned to " + host + " before " + needed + " has run there");
                 }
             }

@@ -160,6 +160,40 @@ public final class Seating {
                                 homeless.stream().allMatch(other -> !isStale(other, node) && admits(other, node)));
     }
 
+    /**
+     * Returns whether the other hosts could take the VMs of any one host, in whichever order they are placed. Where that
+     * takes a search, the product's planner may miss the answer.
+     */
+    public boolean isSureOfASpareHost() {
+        return inService.stream().allMatch(this::isSureToSpare);
+    }
+
+    private boolean isSureToSpare(NodeId lost) {
+        List<VmId> homeless = wanted.stream()
+                .filter(vm -> !seats.containsKey(vm) || (lost.equals(seats.get(vm)) && spec(vm).failsOver()))
+                .toList();
+        if (enforced().anyMatch(rule -> rule.vms().stream().anyMatch(homeless::contains))) {
+            return false;
+        }
+        long needed = homeless.stream().mapToLong(vm -> spec(vm).memory()).sum();
+        long largest =
+                homeless.stream().mapToLong(vm -> spec(vm).memory()).max().orElse(0);
+        List<Long> rooms = inService.stream()
+                .filter(node -> !node.equals(lost))
+                .filter(node -> homeless.stream().allMatch(vm -> !isStale(vm, node) && admits(vm, node)))
+                .map(this::free)
+                .toList();
+        // A host refuses a VM only when it has less left than the largest one needs.
+        long usable =
+                rooms.stream().mapToLong(room -> Math.max(0, room - largest)).sum();
+        return needed <= usable || rooms.stream().anyMatch(room -> needed <= room);
+    }
+
+    /** Returns whether the rule of this name exists, and the VMs are not where it wants them. */
+    public boolean isBroken(String rule) {
+        return settings.rules().stream().anyMatch(each -> each.name().equals(rule) && !holds(each));
+    }
+
     private boolean joinsItsGroup(VmId vm, NodeId node) {
         return group(vm).stream()
                 .filter(other -> !other.equals(vm) && seats.containsKey(other))

@@ -47,15 +47,15 @@ final class SpareRoomIsKept extends Invariant {
 
     private boolean takesRoom(Operation moves) {
         Seating seating = new Seating(cluster);
-        // The product does not count a VM that a rule keeps from all hosts, and this check would.
-        if (seating.hasLimits() || !seating.hasSpareHost()) {
+        if (!seating.hasSpareHost()) {
             return false;
         }
         judges();
         moves.steps()
                 .forEach(step ->
                         seating.move(step.vm(), moves.target().or(step::target).orElseThrow()));
-        return !seating.hasSpareHost();
+        // The product does not count a VM that a rule keeps from all hosts, and this check does.
+        return !seating.hasSpareHost() && !excuses(Excuse.RULES_LIMIT_ROOM, seating.hasLimits());
     }
 
     /** Whether room is to be kept, all hosts are in service, and nothing else is under way. */

@@ -41,7 +41,7 @@ final class StartsInOrder extends Invariant {
             if (change.after() instanceof VmRecord vm
                     && vm.phase() instanceof Phase.Assigned
                     && !(change.before() instanceof VmRecord before && before.phase() instanceof Phase.Assigned)) {
-                check(vm, "is given a host");
+                check(vm, "is given a host", LAG_WITH_FAULTS);
             }
             if (change.after() == null && change.before() instanceof VmRecord removed) {
                 dueSince.remove(removed.id());
@@ -77,22 +77,21 @@ final class StartsInOrder extends Invariant {
         }
         if (isExecuting && why == GuestEvent.STARTS && !isUnforeseen) {
 
-            executions
-                    .record(vm)
-                    .filter(record -> cluster.world().isFair())
-                    .ifPresent(record -> check(record, "starts"));
+            // Any of the calls between the decision and the start may hang.
+            executions.record(vm).ifPresent(record -> check(record, "starts", Long.MAX_VALUE));
         }
     }
 
-    private void check(VmRecord vm, String what) {
+    private void check(VmRecord vm, String what, long lagWithFaults) {
         long now = cluster.world().kernel().now();
         for (VmId needed : vm.spec().startAfter()) {
             judges();
             Long since = dueSince.get(needed);
             if (since != null
-                    && now - since > (cluster.world().isFair() ? LAG : LAG_WITH_FAULTS)
+                    && now - since > LAG
                     && executions.record(needed).filter(this::isDue).isPresent()
-                    && cluster.plan().settings().featureLevel() >= FeatureLevel.START_ORDER) {
+                    && cluster.plan().settings().featureLevel() >= FeatureLevel.START_ORDER
+                    && !excuses(Excuse.NEWS_DELAYED, !cluster.world().isFair() && now - since <= lagWithFaults)) {
                 broken(vm.id() + " " + what + ", and " + needed + " has waited to start since "
                         + Journal.seconds(since));
             }

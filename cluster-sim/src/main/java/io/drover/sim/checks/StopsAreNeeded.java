@@ -134,7 +134,7 @@ final class StopsAreNeeded extends Invariant {
     private boolean isNeeded(VmId vm, NodeId host, Operation operation) {
         return switch (operation.purpose()) {
             case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation, vm);
-            case HOST_SHUTDOWN -> shuttingDown.wasTrue(host);
+            case HOST_SHUTDOWN -> excuses(Excuse.HOST_SHUTS_DOWN, shuttingDown.wasTrue(host));
             case FAILING_HOST -> failing.wasTrue(host) || notWorking.wasTrue(vm);
             case PREEMPTION -> outranked.wasTrue(vm);
             case PLACEMENT, HOST_RETURN -> false;

@@ -85,7 +85,7 @@ final class UptimeIsTrue extends Invariant {
     private void compare(TrueOutage outage, Checks.Availability.Report report) {
         judges();
         Duration up = report.uptime(outage.vm, outage.from, outage.to);
-        if (up.compareTo(outage.tolerance) > 0) {
+        if (up.compareTo(TOLERANCE) > 0 && !excuses(Excuse.HANGS_UNSEEN, up.compareTo(outage.tolerance) <= 0)) {
             broken(outage.vm + " was down from " + Journal.seconds(outage.from) + " to " + Journal.seconds(outage.to)
                     + ", and the availability report counts " + up.toMillis() + " ms of that as uptime");
         }

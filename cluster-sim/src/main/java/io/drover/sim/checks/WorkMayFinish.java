@@ -1,8 +1,10 @@
 package io.drover.sim.checks;
 
 import io.drover.coordination.RecordKey;
+import io.drover.coordination.RecordKind;
 import io.drover.model.NodeId;
 import io.drover.model.OperationId;
+import io.drover.model.TimeOrder;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
 import io.drover.model.operation.Operation;
@@ -33,6 +35,8 @@ final class WorkMayFinish extends Invariant {
     private static final Duration IDLE_SHUTDOWN = Duration.ofMinutes(2);
     private static final Duration LONGEST_SHUTDOWN = Duration.ofHours(1);
     private static final Duration IDLE_MIGRATION = Duration.ofMinutes(30);
+    private static final Duration SHUTDOWN_SCRIPT = Duration.ofMinutes(8);
+    private static final Duration LEAST_FOR_MOVES = Duration.ofMinutes(2);
 
     /** Agents have their own clocks, and count from before their calls take effect. */
     private static final long TOLERANCE = 10 * SECOND;
@@ -43,7 +47,6 @@ final class WorkMayFinish extends Invariant {
     private final Executions executions;
     private final RecentFacts<NodeId> troubled;
     private final RecentFacts<NodeId> unleased;
-    private final RecentFacts<NodeId> unreliable;
     private final Map<NodeId, Long> incarnations = new HashMap<>();
     private final RecentFacts<VmId> toBeTurnedOff;
 
@@ -52,7 +55,6 @@ final class WorkMayFinish extends Invariant {
         this.executions = executions;
         this.troubled = new RecentFacts<>(cluster.world().kernel(), NEAR);
         this.unleased = new RecentFacts<>(cluster.world().kernel(), NEAR);
-        this.unreliable = new RecentFacts<>(cluster.world().kernel(), NEAR);
         this.toBeTurnedOff = new RecentFacts<>(cluster.world().kernel(), NEAR);
     }
 
@@ -67,9 +69,6 @@ final class WorkMayFinish extends Invariant {
             boolean isSame = Objects.equals(incarnations.put(host, incarnation), incarnation);
             if (!isLeased) {
                 unleased.note(host);
-            }
-            if (!cluster.world().isFair()) {
-                unreliable.note(host);
             }
             if (!isLeased
                     || !isSame
@@ -102,13 +101,12 @@ final class WorkMayFinish extends Invariant {
         poll(now());
         Optional<VmRecord> owned =
                 executions.record(work.vm()).filter(vm -> vm.phase().nodes().contains(work.host()));
-        if (owned.isEmpty() || unleased.wasTrue(work.host()) || executions.mayBeReset(work.vm(), work.host())) {
+        if (owned.isEmpty()) {
             return;
         }
         boolean isOrdered = isToBeTurnedOff(owned.get()) || toBeTurnedOff.wasTrue(work.vm());
         Duration timeout = settings().shutdownTimeout();
         boolean isStrict = !timeout.equals(IDLE_SHUTDOWN)
-                || isShuttingDown(work.host())
                 || owned.get()
                         .stopRequest()
                         .flatMap(request -> operation(request.operation()))
@@ -116,7 +114,12 @@ final class WorkMayFinish extends Invariant {
                         .isPresent();
         boolean isOver = hasPassed(work.begunAt(), isStrict ? timeout : LONGEST_SHUTDOWN)
                 || hasPassed(work.activeAt(), IDLE_SHUTDOWN);
-        if (!isOrdered && !isOver) {
+        if (!isOrdered
+                && !isOver
+                && !excuses(
+                        Excuse.HOST_SHUTS_DOWN, isForHostShutdown(owned.get()) && hasPassed(work.begunAt(), timeout))
+                && !excuses(Excuse.RESET_WHEN_HUNG, executions.mayBeReset(work.vm(), work.host()))
+                && !excuses(Excuse.HOST_IN_TROUBLE, unleased.wasTrue(work.host()))) {
             broken(work.vm() + " on " + work.host() + " is turned off " + describe(work) + " of its shutdown");
         }
     }
@@ -137,15 +140,43 @@ final class WorkMayFinish extends Invariant {
                         .isPresent();
         Duration timeout = settings().migrationTimeout();
         boolean isOver = hasPassed(timeout.equals(IDLE_MIGRATION) ? work.activeAt() : work.begunAt(), timeout);
-        boolean couldArrive = !isTroubled(work.host()) && !isTroubled(target);
-        if (!isOrdered && !isOver && couldArrive && !excuses(Excuse.SEEMS_TO_FAIL, unreliable.wasTrue(target))) {
+        if (!isOrdered
+                && !isOver
+                && !excuses(Excuse.HOST_IN_TROUBLE, troubled.wasTrue(work.host()) || troubled.wasTrue(target))
+                && !excuses(Excuse.HOST_SHUTS_DOWN, isShuttingDown(target) || isOutOfTime(work.host()))
+                && !excuses(Excuse.SEEMS_TO_FAIL, isHitByChance(work, target))) {
             broken(work.vm() + " is kept from " + target + " " + describe(work)
                     + " of its migration, and both hosts are well");
         }
     }
 
-    private boolean isTroubled(NodeId host) {
-        return troubled.wasTrue(host) || isShuttingDown(host);
+    private boolean isHitByChance(Truth.Work migration, NodeId target) {
+        long since = Math.max(migration.begunAt() - TOLERANCE, now() - NEAR);
+        return cluster.machine(migration.host()).hadRandomFaultSince(since)
+                || cluster.machine(target).hadRandomFaultSince(since);
+    }
+
+    /** Whether a host's shutdown leaves its guests only the time to shut down, by any clock that a coordinator may have. */
+    private boolean isOutOfTime(NodeId host) {
+        Duration forMoves = TimeOrder.longer(
+                LEAST_FOR_MOVES, SHUTDOWN_SCRIPT.minus(settings().shutdownTimeout()));
+        return cluster.world().ensemble().truth(RecordKind.OPERATIONS).stream()
+                .filter(drain -> drain.isForShutdown() && drain.node().equals(Optional.of(host)))
+                .filter(drain -> !drain.state().isFinal())
+                .anyMatch(drain -> cluster.world().machines().stream()
+                        .anyMatch(machine -> machine.clock()
+                                .instant()
+                                .plusNanos(TOLERANCE)
+                                .isAfter(drain.createdAt().plus(forMoves))));
+    }
+
+    /** A cancelled shutdown of the host ends the hurry only when the agent has heard of that. */
+    private boolean isForHostShutdown(VmRecord vm) {
+        return vm.phase().nodes().stream().anyMatch(this::isShuttingDown)
+                || vm.stopRequest()
+                        .flatMap(request -> operation(request.operation()))
+                        .filter(Operation::isForShutdown)
+                        .isPresent();
     }
 
     private boolean isShuttingDown(NodeId host) {
@@ -159,8 +190,7 @@ final class WorkMayFinish extends Invariant {
     }
 
     private boolean cannotWait(Operation operation) {
-        return operation.isForShutdown()
-                || operation.purpose() == Purpose.PREEMPTION
+        return operation.purpose() == Purpose.PREEMPTION
                 || (operation.purpose() == Purpose.CLUSTER_STOP
                         && operation.deadline().isPresent())
                 || cluster.world().machines().stream()

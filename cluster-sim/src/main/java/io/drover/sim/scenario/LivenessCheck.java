@@ -22,6 +22,7 @@ import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.model.vm.VmState;
 import io.drover.model.windows.WindowsNodeState;
+import io.drover.sim.checks.Excuse;
 import io.drover.sim.checks.Seating;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimAgent;
@@ -108,6 +109,14 @@ public final class LivenessCheck {
                 .truth(RecordKey.CONFIG)
                 .filter(settings -> !settings.placement().racks().equals(Racks.NONE))
                 .isPresent();
+    }
+
+    /** Returns an excuse for each VM that runs although it is meant to be off, and that the cluster leaves so. */
+    static List<Excuse> excuses(SimCluster cluster) {
+        return cluster.world().ensemble().truth(RecordKind.VMS).stream()
+                .filter(vm -> vm.phase() instanceof Phase.Stopped && isTold(cluster, vm))
+                .map(vm -> Excuse.OLD_FEATURE_LEVEL)
+                .toList();
     }
 
     /** Returns the initial VMs that are no longer in the cluster. */

@@ -18,6 +18,7 @@ import io.drover.model.settings.FeatureLevel;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.OutsideAct;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.VmRecord;
 import io.drover.model.vm.VmSpec;
 import io.drover.sim.checks.Excuse;
@@ -39,10 +40,6 @@ import java.util.stream.Stream;
  * the status advises, and starts no VM that {@link Unaided} has no excuse for.
  */
 final class Operator {
-    /** The problems that a cluster keeps if it is too small for its VMs or their rules. */
-    private static final Set<FaultKind> OF_THE_SETUP =
-            Set.of(FaultKind.NO_SPARE_ROOM, FaultKind.RULE_BROKEN, FaultKind.VM_UNPROTECTED);
-
     private static final Set<Excuse> NO_HOST =
             Set.of(Excuse.NO_ROOM, Excuse.HOST_HAS_A_COPY, Excuse.REMOVAL_NOT_TESTED);
 
@@ -70,13 +67,16 @@ final class Operator {
     /** Describes the first problem of the status that should be over. */
     Optional<String> problem() {
         return view().flatMap(view -> problems(view).stream()
-                .filter(problem -> !isLasting(problem, view))
+                .filter(problem -> excuse(problem, view).isEmpty())
                 .findFirst()
                 .map(problem -> "the status says: " + problem.text()));
     }
 
-    boolean hasLastingProblem() {
-        return view().filter(view -> !problems(view).isEmpty()).isPresent();
+    /** Returns the excuse of each problem that the status still has. */
+    List<Excuse> excuses() {
+        return view().stream()
+                .flatMap(view -> problems(view).stream().flatMap(problem -> excuse(problem, view).stream()))
+                .toList();
     }
 
     private Optional<ClusterView> view() {
@@ -87,17 +87,35 @@ final class Operator {
         return Diagnosis.of(view, Validation.of(view), vm -> Optional.empty()).problems();
     }
 
-    private boolean isLasting(Fault problem, ClusterView view) {
+    private Optional<Excuse> excuse(Fault problem, ClusterView view) {
+        if (problem.kind() == FaultKind.VM_DOWN || problem.kind() == FaultKind.VM_PAUSED) {
+            return vmOf(problem, view).flatMap(unaided::excuse);
+        }
+        return Optional.of(Excuse.PROBLEM_OF_THE_SETUP).filter(unused -> isOfTheSetup(problem, view));
+    }
+
+    private boolean isOfTheSetup(Fault problem, ClusterView view) {
+        Seating seating = new Seating(cluster);
         return switch (problem.kind()) {
             case STALE_REGISTRATION -> view.settings().featureLevel() < FeatureLevel.OWN_DEFINITIONS;
-            case VM_DOWN, VM_PAUSED ->
-                vmOf(problem, view).flatMap(unaided::excuse).isPresent();
             case VM_UNSAFE ->
                 vmOf(problem, view)
-                        .filter(vm -> !new Seating(cluster).isSureOfAHost(vm.id()))
+                        .filter(vm -> !seating.isSureOfAHost(vm.id()))
                         .isPresent();
-            default -> OF_THE_SETUP.contains(problem.kind());
+            case NO_SPARE_ROOM -> view.settings().placement().spareHosts() > 1 || !seating.isSureOfASpareHost();
+            case RULE_BROKEN -> seating.isBroken(problem.subject());
+            case VM_UNPROTECTED -> mayBeTied(new VmId(problem.subject()));
+            default -> false;
         };
+    }
+
+    /** Only the host that runs a VM can report that a tie has ended. */
+    private boolean mayBeTied(VmId vm) {
+        return cluster.world().outsider().mobilityLimits(vm).stream()
+                        .anyMatch(tie -> tie.bestCare() != ProtectionLevel.PROTECTED)
+                || cluster.ledger().account(vm).hosts().stream()
+                        .allMatch(host ->
+                                cluster.machine(host).hypervisor().localDisks().hasDiskOf(vm));
     }
 
     private static Optional<VmRecord> vmOf(Fault problem, ClusterView view) {

@@ -11,13 +11,13 @@ import io.drover.sim.checks.Violation;
 import io.drover.sim.kernel.Kernel;
 import io.drover.sim.shell.ClusterPlan;
 import io.drover.sim.shell.SimCluster;
-import io.drover.sim.world.Ensemble;
 import io.drover.sim.world.Machine;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -52,9 +52,6 @@ final class RecoveryCheck {
     private final Unaided unaided;
     private final LongSupplier storedAt;
 
-    /** Whether the cluster has left itself with one voter while the other host was only rebooting. That is no excuse. */
-    private boolean isAloneForAReboot;
-
     /**
      * Watches a cluster from its beginning.
      *
@@ -70,26 +67,6 @@ final class RecoveryCheck {
         this.operator = new Operator(cluster, stage, unaided);
         this.storedAt = storedAt;
         List.of(WITH_MAJORITY, BY_ITSELF, HEALTHY).forEach(checks.tally()::list);
-        cluster.world().ensemble().writes().observe((writer, epoch, changed) -> changed.forEach(this::note));
-    }
-
-    private void note(Ensemble.Changed change) {
-        if (change.before() instanceof VoterSet before
-                && change.after() instanceof VoterSet after
-                && !before.members().equals(after.members())) {
-            isAloneForAReboot = after.members().size() == 1
-                    && cluster.plan().nodes().stream().anyMatch(ClusterPlan.Node::isWitness)
-                    && cluster.world().machines().stream().anyMatch(cluster.updates()::isRebooting);
-        }
-    }
-
-    private Optional<NodeId> onlyVoter() {
-        return cluster.world()
-                .ensemble()
-                .truth(RecordKey.VOTERS)
-                .map(VoterSet::members)
-                .filter(voters -> voters.size() == 1)
-                .map(voters -> voters.iterator().next());
     }
 
     /** Ends the faults now, and returns the first step that fails. The invariants may have broken instead. */
@@ -97,12 +74,8 @@ final class RecoveryCheck {
         // Requests made during the faults must not take effect after them.
         cluster.console().changeShift();
         cluster.plan().nodes().forEach(node -> stage.perform(new Act.Probe(node.id(), HealthLevel.HEALTHY)));
-        Set<NodeId> dead = dispensable(machine -> machine.isHalted() && !machine.isRebooting());
-        if (onlyVoter()
-                .filter(voter -> cluster.machine(voter).isHalted() && !dead.contains(voter))
-                .isPresent()) {
-            checks.tally().excused(Excuse.ONLY_VOTER);
-        }
+        Set<NodeId> dead =
+                dispensable(machine -> machine.isHalted() && !machine.isRebooting(), checks.tally()::excused);
         return (dead.isEmpty() ? Optional.<Violation>empty() : withoutHelp(WITH_MAJORITY, dead))
                 .or(() -> withoutHelp(BY_ITSELF, Set.of()))
                 .or(this::withOperator);
@@ -110,9 +83,9 @@ final class RecoveryCheck {
 
     private Optional<Violation> withoutHelp(String check, Set<NodeId> dead) {
         cluster.world().journal().note("* all faults end" + (dead.isEmpty() ? "" : ", but " + dead + " stay off"));
-        stage.heal(leftOff(dead));
+        stage.heal(leftOff(dead, checks.tally()::excused));
         Supplier<Optional<String>> objection = () -> {
-            Set<NodeId> off = leftOff(dead);
+            Set<NodeId> off = leftOff(dead, countedWhenSwitchedOn -> {});
             switchOnAllBut(off);
             return unaided.objection()
                     .or(() -> off.stream()
@@ -130,8 +103,8 @@ final class RecoveryCheck {
     }
 
     /** Returns the hosts that nobody switches on: the dead ones, or else those that the cluster must power on. */
-    private Set<NodeId> leftOff(Set<NodeId> dead) {
-        return dead.isEmpty() ? dispensable(unaided.devices()::mustPowerOn) : dead;
+    private Set<NodeId> leftOff(Set<NodeId> dead, Consumer<Excuse> needed) {
+        return dead.isEmpty() ? dispensable(unaided.devices()::mustPowerOn, needed) : dead;
     }
 
     private Optional<Violation> withOperator() {
@@ -142,9 +115,8 @@ final class RecoveryCheck {
         };
         Optional<Violation> failure =
                 await(HEALTHY, BLAME_LASTS, objection).or(() -> scenario.hasPlans() ? unrest() : Optional.empty());
-        if (operator.hasLastingProblem()) {
-            checks.tally().excused(Excuse.PROBLEM_OF_THE_SETUP);
-        }
+        operator.excuses().forEach(checks.tally()::excused);
+        LivenessCheck.excuses(cluster).forEach(checks.tally()::excused);
         return failure;
     }
 
@@ -189,35 +161,56 @@ final class RecoveryCheck {
     }
 
     /**
-     * Returns as many of the given hosts as the cluster can do without. It needs ZooKeeper, one host, and either a majority
-     * of the voters or fencing devices that show the missing hosts to be off.
+     * Returns as many of the given hosts as the cluster has to do without.
+     *
+     * @param needed is given the excuse for each of the others
      */
-    private Set<NodeId> dispensable(Predicate<Machine> isOff) {
-        VoterSet voters = cluster.world().ensemble().truth(RecordKey.VOTERS).orElse(VoterSet.NONE);
-        List<NodeId> servers = cluster.world().ensemble().members().hosts();
+    private Set<NodeId> dispensable(Predicate<Machine> isOff, Consumer<Excuse> needed) {
         Set<NodeId> dead = new TreeSet<>();
         for (Machine machine : cluster.world().machines()) {
             if (isOff.test(machine)) {
                 dead.add(machine.id());
-                boolean hasVoters = hasMajority(unaided.withTheirState(voters.members()), voters.members(), dead)
-                        && (voters.known()
-                                || hasMajority(unaided.withTheirState(voters.previous()), voters.previous(), dead));
-                // No fencing device can show that a duplicate agent on an unknown machine has stopped.
-                boolean canReplaceVoters = !hasMajority(voters.members(), voters.members(), dead)
-                        && dead.stream()
-                                .allMatch(host -> unaided.devices().hasDevice(host)
-                                        && !cluster.machine(host).isPowered())
-                        && cluster.namesakes().takenNames().isEmpty();
-                boolean isSpared = (hasVoters || canReplaceVoters || isAloneForAReboot)
-                        && hasMajority(servers, servers, dead)
-                        && cluster.plan().nodes().stream()
-                                .anyMatch(node -> !node.isWitness() && !dead.contains(node.id()));
-                if (!isSpared) {
+                whyNotWithout(dead).ifPresent(excuse -> {
                     dead.remove(machine.id());
-                }
+                    needed.accept(excuse);
+                });
             }
         }
         return dead;
+    }
+
+    /**
+     * A cluster needs one host, ZooKeeper, and either a majority of the voters or fencing devices that show the missing
+     * hosts to be off. It is no excuse that it has too few voters by its own choice.
+     */
+    private Optional<Excuse> whyNotWithout(Set<NodeId> dead) {
+        VoterSet voters = cluster.world().ensemble().truth(RecordKey.VOTERS).orElse(VoterSet.NONE);
+        List<NodeId> servers = cluster.world().ensemble().members().hosts();
+        List<NodeId> all =
+                cluster.plan().nodes().stream().map(ClusterPlan.Node::id).toList();
+        List<NodeId> planned = all.subList(0, cluster.plan().servers());
+        boolean hasVoters = hasMajority(unaided.withTheirState(voters.members()), voters.members(), dead)
+                && (voters.known() || hasMajority(unaided.withTheirState(voters.previous()), voters.previous(), dead));
+        // No fencing device can show that a duplicate agent on an unknown machine has stopped.
+        boolean canReplaceVoters = !hasMajority(voters.members(), voters.members(), dead)
+                && dead.stream()
+                        .allMatch(host -> unaided.devices().hasDevice(host)
+                                && !cluster.machine(host).isPowered())
+                && cluster.namesakes().takenNames().isEmpty();
+        boolean isMinority = hasMajority(planned, planned, dead);
+        if (cluster.plan().nodes().stream().allMatch(node -> node.isWitness() || dead.contains(node.id()))) {
+            return Optional.of(Excuse.MAJORITY_OFF);
+        } else if (hasMajority(servers, servers, dead)
+                && (hasVoters
+                        || canReplaceVoters
+                        || (isMinority && checks.voterShortage().isNeedless()))) {
+            return Optional.empty();
+        } else if (!isMinority) {
+            return Optional.of(Excuse.MAJORITY_OFF);
+        }
+        boolean areIntact = unaided.withTheirState(voters.members()).size()
+                == voters.members().size();
+        return Optional.of(areIntact ? Excuse.ONLY_VOTER : Excuse.VOTERS_LOST);
     }
 
     private static boolean hasMajority(Collection<NodeId> able, Collection<NodeId> all, Set<NodeId> dead) {

@@ -89,7 +89,7 @@ final class Unaided {
 
     /** Returns why a VM that should run may need a person. */
     Optional<Excuse> excuse(VmRecord vm) {
-        return ofCluster()
+        return ofCluster(vm)
                 .or(() -> ofVm(vm))
                 .or(() -> vm.spec().startAfter().stream()
                         .flatMap(needed -> records.truth(RecordKey.of(needed)).stream())
@@ -98,16 +98,31 @@ final class Unaided {
                         .findFirst());
     }
 
-    private Optional<Excuse> ofCluster() {
+    private Optional<Excuse> ofCluster(VmRecord vm) {
         ClusterSettings settings =
                 records.truth(RecordKey.CONFIG).orElse(cluster.plan().settings());
         boolean isStopped = records.truth(RecordKind.OPERATIONS).stream()
                 .anyMatch(stop ->
                         stop.purpose() == Purpose.CLUSTER_STOP && !stop.state().isFinal());
-        if (isStopped || settings.failover().mode() == FailoverPolicy.Mode.DISARMED) {
+        if (isStopped) {
             return Optional.of(Excuse.STOPPED_BY_A_PERSON);
+        } else if (settings.failover().mode() == FailoverPolicy.Mode.DISARMED && !goesOnWhileDisarmed(vm)) {
+            return Optional.of(Excuse.DISARMED);
         }
         return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
+    }
+
+    /** An owner with a lease needs no automatic start for a guest that still has its memory. */
+    private boolean goesOnWhileDisarmed(VmRecord vm) {
+        return vm.phase() instanceof Phase.Placed placed
+                && cluster.isRenewing(placed.owner())
+                && !vm.failed()
+                && vm.stopRequest().isEmpty()
+                && cluster.machine(placed.owner())
+                        .hypervisor()
+                        .state(vm.id())
+                        .filter(state -> state == GuestState.PAUSED || state == GuestState.SAVED)
+                        .isPresent();
     }
 
     /** Returns why the VM itself needs a person. */

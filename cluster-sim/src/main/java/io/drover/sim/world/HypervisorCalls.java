@@ -169,6 +169,7 @@ public final class HypervisorCalls {
             }
         };
         if (host.dice.chance(faultRates.callFailure())) {
+            host.machine.noteRandomFault(time);
             after(
                     time,
                     () -> told.accept(
@@ -177,6 +178,9 @@ public final class HypervisorCalls {
         }
         long hang = nextCallHangs
                 + (host.dice.chance(faultRates.callHang()) ? host.dice.between(0, faultRates.hangNanos()) : 0);
+        if (hang > nextCallHangs) {
+            host.machine.noteRandomFault(time + hang);
+        }
         nextCallHangs = 0;
         boolean isGivenUp = hang > timeout;
         if (isGivenUp) {

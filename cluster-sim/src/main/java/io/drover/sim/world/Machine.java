@@ -75,6 +75,7 @@ public final class Machine {
     private int powerCycles;
     private Optional<Instant> bootedAt = Optional.empty();
     private final EnumMap<Step, Long> freezesBefore = new EnumMap<>(Step.class);
+    private long randomFaultUntil = Long.MIN_VALUE;
     private FaultRates faultRates = FaultRates.FAIR;
     private Listener listener = new Listener() {
         @Override
@@ -421,6 +422,16 @@ public final class Machine {
     /** Returns the hypervisor's fault rates. */
     FaultRates faultRates() {
         return faultRates;
+    }
+
+    /** Notes that chance has made one of this host's calls or reads fail, or has delayed it by so many nanoseconds. */
+    void noteRandomFault(long nanos) {
+        randomFaultUntil = Math.max(randomFaultUntil, kernel.now() + nanos);
+    }
+
+    /** Returns whether a random fault has hit one of its calls, reads or connections since this virtual time. */
+    public boolean hadRandomFaultSince(long time) {
+        return Math.max(randomFaultUntil, world.network().delayedUntil(number)) >= time;
     }
 
     /** Sets the hypervisor's fault rates. */

@@ -18,6 +18,7 @@ public final class Network {
     private final boolean[][] cut;
     private final boolean[] isCutFromStore;
     private final boolean[] isRefused;
+    private final long[] delayedUntil;
     private FaultRates faultRates = FaultRates.FAIR;
 
     /** Creates a fully connected network. */
@@ -29,6 +30,8 @@ public final class Network {
         this.cut = new boolean[hosts][hosts];
         this.isCutFromStore = new boolean[hosts];
         this.isRefused = new boolean[hosts];
+        this.delayedUntil = new long[hosts];
+        java.util.Arrays.fill(delayedUntil, Long.MIN_VALUE);
         java.util.Arrays.fill(attached, true);
     }
 
@@ -109,6 +112,21 @@ public final class Network {
         }
         long usual = dice.between(FASTEST, SLOWEST);
         return dice.chance(faultRates.delay()) ? usual + dice.between(0, faultRates.delayNanos()) : usual;
+    }
+
+    /** Like {@link #latency}, for a connection, on which one delay holds up all later messages. */
+    long latencyOnConnection(int from, int to) {
+        long latency = latency(from, to);
+        if (latency > SLOWEST) {
+            delayedUntil[from] = Math.max(delayedUntil[from], kernel.now() + latency);
+            delayedUntil[to] = Math.max(delayedUntil[to], kernel.now() + latency);
+        }
+        return latency;
+    }
+
+    /** Returns the virtual time until which chance has held up one of a host's connections. */
+    long delayedUntil(int host) {
+        return delayedUntil[host];
     }
 
     /** Sends a message, which may randomly be lost, delayed, duplicated or reordered. */

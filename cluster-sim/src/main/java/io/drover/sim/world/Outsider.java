@@ -192,7 +192,8 @@ public final class Outsider {
         withIdleGuest(vm, (host, guest) -> devices.put(vm, new Device(host.self, kind)));
     }
 
-    List<MobilityLimit> mobilityLimits(VmId vm) {
+    /** Returns what ties a VM to its host, apart from a disk in the local folder. */
+    public List<MobilityLimit> mobilityLimits(VmId vm) {
         if (world.replication().covers(vm)) {
             return List.of(MobilityLimit.LOCAL_FILES);
         } else if (world.windows().roles().contains(vm)) {

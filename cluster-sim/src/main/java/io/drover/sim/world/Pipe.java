@@ -55,7 +55,7 @@ final class Pipe {
         isBusy = true;
         long wait;
         if (isOpen.getAsBoolean()) {
-            busyUntil = Math.max(busyUntil, kernel.now() + network.latency(from, to));
+            busyUntil = Math.max(busyUntil, kernel.now() + network.latencyOnConnection(from, to));
             wait = busyUntil - kernel.now();
         } else {
             wait = RESEND;

@@ -109,7 +109,7 @@ public final class SimConnection {
             if (network.links(host, peer.host)) {
                 stuckSince = -1;
                 while (!unsent.isEmpty()) {
-                    long at = Math.max(busyUntil, kernel.now() + network.latency(host, peer.host));
+                    long at = Math.max(busyUntil, kernel.now() + network.latencyOnConnection(host, peer.host));
                     busyUntil = at;
                     kernel.after(at - kernel.now(), unsent.removeFirst());
                 }

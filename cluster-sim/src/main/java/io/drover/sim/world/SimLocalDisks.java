@@ -1,6 +1,7 @@
 package io.drover.sim.world;
 
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.report.LocalFolder;
 import io.drover.model.vm.DiskSpec;
 import io.drover.model.vm.VmSpec;
@@ -34,6 +35,14 @@ public final class SimLocalDisks {
                         .filter(this::isHere)
                         .mapToLong(DiskSpec::size)
                         .sum();
+    }
+
+    /** Returns whether this host has a guest with a disk of the host's own. */
+    public boolean hasDiskOf(VmId vm) {
+        Guest guest = host.guest(vm);
+        return guest != null
+                && (host.world.replication().covers(vm)
+                        || guest.spec.disks().stream().anyMatch(this::isHere));
     }
 
     boolean reachesAll(VmSpec vm) {

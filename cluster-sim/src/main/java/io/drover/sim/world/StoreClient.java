@@ -204,6 +204,7 @@ public final class StoreClient implements RecordStore {
         int of = link.server;
         link.send(() -> {
             if (dice.chance(host.faultRates().refusal())) {
+                host.noteRandomFault(0);
                 link.reply(
                         id, () -> answer.completeExceptionally(new CoordinationException("the server is overloaded")));
                 return;
@@ -396,5 +397,12 @@ public final class StoreClient implements RecordStore {
 
     boolean isSettled() {
         return lost.isEmpty() && link.isSettled();
+    }
+
+    /** Notes that chance holds a server back for so many nanoseconds, which matters if this client uses it. */
+    void noteLag(int server, long nanos) {
+        if (link.server == server) {
+            host.noteRandomFault(nanos);
+        }
     }
 }

@@ -231,7 +231,12 @@ public final class WritePipeline {
             } else if (ensemble.leader >= 0 && ensemble.isReached(ensemble.leader, i)) {
                 long lag = network.latency(
                         ensemble.servers.get(ensemble.leader).host.number(), server.host.number());
-                lag += dice.chance(faultRates.lag()) ? dice.between(0, faultRates.lagNanos()) : 0;
+                if (dice.chance(faultRates.lag())) {
+                    lag += dice.between(0, faultRates.lagNanos());
+                    for (StoreClient client : ensemble.clients) {
+                        client.noteLag(number, lag);
+                    }
+                }
                 // A server applies transactions in order.
                 server.busyUntil = Math.max(server.busyUntil, kernel.now() + lag);
                 kernel.after(server.busyUntil - kernel.now(), () -> {

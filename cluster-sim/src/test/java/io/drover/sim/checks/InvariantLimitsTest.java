@@ -15,7 +15,9 @@ import io.drover.sim.scenario.ScenarioReader;
 import io.drover.sim.shell.Defects;
 import io.drover.sim.shell.SimCluster;
 import io.drover.sim.world.Ensemble;
+import io.drover.sim.world.FaultRates;
 import io.drover.sim.world.GuestEvent;
+import io.drover.sim.world.Machine;
 import io.drover.sim.world.Truth;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -95,6 +97,77 @@ class InvariantLimitsTest {
         cluster.machine(NODE2).disk().seed(notified, Disk.LeaseRecord.NOTHING);
         check.committed(NODE1, Optional.empty(), addVoter);
         assertThat(violations).singleElement().asString().contains("node4");
+    }
+
+    @Test
+    void randomFaultsExcuseACancelledMigrationOnlyOnceTheyHaveHitOneOfItsHosts() {
+        Play play = new Play(ScenarioReader.read("""
+                nodes: {count: 3}
+                vms: [{name: vm1, owner: node1}]
+                timeline: [{at: 1s, slowMigration: {vm: vm1, takes: 10m}}, {at: 10s, migrate: {vm: vm1, to: node2}}]
+                until: 20s
+                """, Path.of("limits.yaml")), Defects.NONE, 0);
+        assertThat(play.run()).isEmpty();
+        SimCluster cluster = play.cluster();
+        Invariant check =
+                new WorkMayFinish(cluster, new Executions(cluster, new Reachability(cluster), judgements), judgements);
+        // To a new check, every agent has just started.
+        check.poll(play.now());
+        cluster.runUntil(play.now() + Duration.ofMinutes(1).toNanos());
+        Truth.Work migration = new Truth.Work(VM, NODE1, 0, play.now());
+        cluster.world().faultRates(new FaultRates(0, 0, 0, 0, 1, 0, 0, 0, 0, 0));
+
+        failACall(cluster.machine(NODE3));
+        check.cancelsMigration(migration, NODE2);
+        assertThat(violations).singleElement().asString().contains("vm1 is kept from node2");
+
+        failACall(cluster.machine(NODE2));
+        check.cancelsMigration(migration, NODE2);
+        assertThat(violations).hasSize(1);
+        assertThat(judgements.tally().of(Excuse.SEEMS_TO_FAIL)).isEqualTo(1);
+    }
+
+    private static void failACall(Machine host) {
+        host.hypervisor().forget(host.agent(), new VmId("other"), outcome -> {});
+    }
+
+    @Test
+    void aSpareHostIsSureOnlyWhileTheOthersHaveRoomInAnyOrder() {
+        assertThat(threeHostsWithOneVmEach("8GiB").isSureOfASpareHost()).isTrue();
+        assertThat(threeHostsWithOneVmEach("9GiB").isSureOfASpareHost()).isFalse();
+    }
+
+    private static Seating threeHostsWithOneVmEach(String memory) {
+        String scenario = """
+                nodes: [{name: node1, memory: 16GiB}, {name: node2, memory: 16GiB}, {name: node3, memory: 16GiB}]
+                vms:
+                  - {name: vm1, owner: node1, memory: SIZE}
+                  - {name: vm2, owner: node2, memory: SIZE}
+                  - {name: vm3, owner: node3, memory: SIZE}
+                until: 10s
+                """.replace("SIZE", memory);
+        return new Seating(new Play(ScenarioReader.read(scenario, Path.of("limits.yaml")), Defects.NONE, 0).cluster());
+    }
+
+    /** Only the check sees the single voter, so the cluster does not add the others again. */
+    @Test
+    void oneVoterIsTooFewOnceAnotherHostHasBeenFitForFiveMinutes() {
+        Play play = tenSeconds("");
+        assertThat(play.run()).isEmpty();
+        Ensemble records = play.cluster().world().ensemble();
+        VoterSet all = records.truth(RecordKey.VOTERS).orElseThrow();
+        VoterShortage shortage = new VoterShortage(play.cluster());
+        List<Boolean> isNeedless = new ArrayList<>();
+
+        for (int minute = 1; minute <= 7; minute++) {
+            play.cluster().runUntil(Duration.ofMinutes(minute).toNanos());
+            records.seed(RecordKey.VOTERS, all.without(NODE2).without(NODE3));
+            shortage.poll(play.now());
+            isNeedless.add(shortage.isNeedless());
+            records.seed(RecordKey.VOTERS, all);
+        }
+
+        assertThat(isNeedless).containsExactly(false, false, false, false, false, true, true);
     }
 
     private static Play tenSeconds(String timeline) {
