@@ -60,6 +60,7 @@ public final class Checks implements Truth, Ensemble.Observer {
         invariants.add(new StorageCostsNoMemory(cluster, executions, judgements));
         invariants.add(new OthersAreFollowed(cluster, executions, judgements));
         invariants.add(new StopsAreNeeded(cluster, judgements));
+        invariants.add(new LocalVmsRun(cluster, executions, judgements));
         invariants.add(new NoStartBesideCopy(cluster, executions, judgements));
         invariants.add(new WorkMayFinish(cluster, executions, judgements));
         invariants.add(new FencedStandsStill(cluster, executions, judgements));

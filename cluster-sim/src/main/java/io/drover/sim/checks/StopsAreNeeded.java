@@ -124,21 +124,28 @@ final class StopsAreNeeded extends Invariant {
         judges();
         observe();
         NodeId host = vm.phase().node().orElseThrow();
-        Optional<String> objection = isNeeded(vm.id(), host, operation)
+        Optional<String> objection = isNeeded(vm, host, operation)
                 ? obstacleToRestart(vm, operation)
                 : Optional.of("nobody has allowed that, and nothing needs it");
         objection.ifPresent(why -> broken(vm.id() + " is working on " + host + " and is stopped by " + operation.id()
                 + " (" + operation.kind() + ", " + operation.purpose() + "), although " + why));
     }
 
-    private boolean isNeeded(VmId vm, NodeId host, Operation operation) {
+    private boolean isNeeded(VmRecord record, NodeId host, Operation operation) {
+        VmId vm = record.id();
         return switch (operation.purpose()) {
             case REQUEST, CLUSTER_STOP, ROLLING_UPDATE -> allowsDowntime(operation, vm);
-            case HOST_SHUTDOWN -> excuses(Excuse.HOST_SHUTS_DOWN, shuttingDown.wasTrue(host));
+            case HOST_SHUTDOWN ->
+                excuses(Excuse.HOST_SHUTS_DOWN, shuttingDown.wasTrue(host) && !isLeftToHyperV(record));
             case FAILING_HOST -> failing.wasTrue(host) || notWorking.wasTrue(vm);
             case PREEMPTION -> outranked.wasTrue(vm);
             case PLACEMENT, HOST_RETURN -> false;
         };
+    }
+
+    /** Such a VM would not start on another host, so a stop gains nothing over Hyper-V's own stop action. */
+    private boolean isLeftToHyperV(VmRecord vm) {
+        return cluster.world().hasRegistrations() && !vm.spec().isProtected();
     }
 
     private static boolean allowsDowntime(Operation order, VmId vm) {

@@ -21,10 +21,12 @@ import io.drover.sim.world.Machine;
 import io.drover.sim.world.Truth;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * A guest that is shutting down loses its power, and a migration is cancelled, only on a person's order or for a need.
@@ -49,6 +51,9 @@ final class WorkMayFinish extends Invariant {
     private final RecentFacts<NodeId> unleased;
     private final Map<NodeId, Long> incarnations = new HashMap<>();
     private final RecentFacts<VmId> toBeTurnedOff;
+
+    /** The VMs that were not highly available on Hyper-V when the shutdown of their host asked to stop them. */
+    private final Set<VmId> stoppedInVain = new HashSet<>();
 
     WorkMayFinish(SimCluster cluster, Executions executions, Judgements judgements) {
         super("work may finish", cluster, judgements);
@@ -87,6 +92,14 @@ final class WorkMayFinish extends Invariant {
         for (Ensemble.Changed change : changed) {
             if (change.before() instanceof VmRecord before && isToBeTurnedOff(before)) {
                 toBeTurnedOff.note(before.id());
+            }
+            if (change.before() instanceof VmRecord before
+                    && change.after() instanceof VmRecord after
+                    && !before.stopRequest().equals(after.stopRequest())) {
+                stoppedInVain.remove(after.id());
+                if (cluster.world().hasRegistrations() && !after.spec().isProtected() && isStoppedForShutdown(after)) {
+                    stoppedInVain.add(after.id());
+                }
             }
         }
     }
@@ -170,13 +183,20 @@ final class WorkMayFinish extends Invariant {
                                 .isAfter(drain.createdAt().plus(forMoves))));
     }
 
-    /** A cancelled shutdown of the host ends the hurry only when the agent has heard of that. */
+    /**
+     * Hyper-V saves a guest that is not highly available, unless a person has asked to stop it. A cancelled shutdown of the
+     * host ends the hurry only when the agent has heard of that.
+     */
     private boolean isForHostShutdown(VmRecord vm) {
-        return vm.phase().nodes().stream().anyMatch(this::isShuttingDown)
-                || vm.stopRequest()
-                        .flatMap(request -> operation(request.operation()))
-                        .filter(Operation::isForShutdown)
-                        .isPresent();
+        return !stoppedInVain.contains(vm.id())
+                && (vm.phase().nodes().stream().anyMatch(this::isShuttingDown) || isStoppedForShutdown(vm));
+    }
+
+    private boolean isStoppedForShutdown(VmRecord vm) {
+        return vm.stopRequest()
+                .flatMap(request -> operation(request.operation()))
+                .filter(Operation::isForShutdown)
+                .isPresent();
     }
 
     private boolean isShuttingDown(NodeId host) {

@@ -7,6 +7,7 @@ import io.drover.model.NodeId;
 import io.drover.model.VmId;
 import io.drover.model.maintenance.HostTurn;
 import io.drover.model.maintenance.Maintenance;
+import io.drover.model.node.NodeRecord;
 import io.drover.model.node.VoterSet;
 import io.drover.model.operation.Purpose;
 import io.drover.model.settings.ClusterSettings;
@@ -46,11 +47,23 @@ final class Unaided {
     /** How often each VM had begun to run when it was last added, if it did not run then. */
     private final Map<VmId, Integer> addedAtRest = new HashMap<>();
 
+    /** The last time that each VM lost its host's power while it ran. */
+    private final Map<VmId, Loss> losses = new HashMap<>();
+
+    private record Loss(NodeId host, long incarnation, int executions) {}
+
     Unaided(SimCluster cluster, RivalCopies rivals) {
         this.rivals = rivals;
         this.cluster = cluster;
         this.devices = new DeviceObligations(cluster);
         this.records = cluster.world().ensemble();
+        cluster.ledger()
+                .onHostLost((vm, host) -> losses.put(
+                        vm,
+                        new Loss(
+                                host,
+                                incarnation(host),
+                                cluster.ledger().account(vm).executions())));
         records.writes()
                 .observe((writer, epoch, changed) -> changed.stream()
                         .filter(change -> change.before() == null && change.after() instanceof VmRecord)
@@ -112,8 +125,37 @@ final class Unaided {
         return Optional.of(Excuse.VOTERS_LOST).filter(unused -> areVotersLost());
     }
 
-    /** An owner with a lease needs no automatic start for a guest that still has its memory. */
     private boolean goesOnWhileDisarmed(VmRecord vm) {
+        return hasItsMemory(vm) || isOwedByItsHost(vm);
+    }
+
+    /** Drover stands in for the start action of a prepared VM. Only the first agent after the boot knows that it is due. */
+    private boolean isOwedByItsHost(VmRecord vm) {
+        return vm.spec().prepareReplica()
+                && !vm.spec().isProtected()
+                && !vm.failed()
+                && vm.stopRequest().isEmpty()
+                && vm.phase()
+                        .node()
+                        .filter(cluster::isRenewing)
+                        .filter(host -> isFirstAfterLoss(vm.id(), host))
+                        .isPresent();
+    }
+
+    private boolean isFirstAfterLoss(VmId vm, NodeId host) {
+        Loss loss = losses.get(vm);
+        return loss != null
+                && loss.executions == cluster.ledger().account(vm).executions()
+                && loss.host.equals(host)
+                && incarnation(host) == loss.incarnation + 1;
+    }
+
+    private long incarnation(NodeId host) {
+        return records.truth(RecordKey.of(host)).map(NodeRecord::incarnation).orElse(0L);
+    }
+
+    /** An owner with a lease needs no automatic start for such a guest. */
+    private boolean hasItsMemory(VmRecord vm) {
         return vm.phase() instanceof Phase.Placed placed
                 && cluster.isRenewing(placed.owner())
                 && !vm.failed()

@@ -13,6 +13,7 @@ import java.util.Optional;
 final class HostShutdown {
     private static final long SECOND = 1_000_000_000L;
     private static final long DRAIN_TIMEOUT_NANOS = 600 * SECOND;
+    private static final long SAVING = 4 * SECOND;
 
     /** How long a host stays down in an ordinary reboot. */
     static final Duration BEFORE_BOOT = Duration.ofSeconds(5);
@@ -69,13 +70,26 @@ final class HostShutdown {
 
     private void stop(Node node) {
         isStopping = true;
-        OrderlyStop.atShutdown(cluster, machine, node, this::off);
+        if (machine.hypervisor().automaticActions().saveGuests()) {
+            // Hyper-V is stopped before the agent, which therefore sees the saved guests.
+            int life = machine.agent().life();
+            cluster.world().kernel().after(SAVING, () -> {
+                if (machine.agent().isResponsive() && machine.agent().life() == life) {
+                    OrderlyStop.atShutdown(cluster, machine, node, this::off);
+                } else {
+                    off("its agent has failed");
+                }
+            });
+        } else {
+            OrderlyStop.atShutdown(cluster, machine, node, this::off);
+        }
     }
 
     private void off(String why) {
         if (machine.powerCycles() != cycle) {
             return;
         }
+        var unused = machine.hypervisor().automaticActions().saveGuests();
         if (bootsAfter.isEmpty()) {
             machine.powerOff("it shuts down: " + why);
         } else {

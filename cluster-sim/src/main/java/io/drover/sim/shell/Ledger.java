@@ -16,12 +16,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Tracks the ground truth for each VM: where it runs, how often it started, and how long it was down. */
 public final class Ledger implements Truth {
     private final Map<VmId, Account> accounts = new TreeMap<>();
     private final List<Truth> others = new ArrayList<>();
+    private final List<BiConsumer<VmId, NodeId>> lossListeners = new ArrayList<>();
     private @Nullable World world;
 
     /** The history of one VM. */
@@ -89,6 +91,11 @@ public final class Ledger implements Truth {
         others.add(other);
     }
 
+    /** Adds a listener for the guests that are running when their host halts. */
+    public void onHostLost(BiConsumer<VmId, NodeId> listener) {
+        lossListeners.add(listener);
+    }
+
     /** Records that a VM joined the cluster. */
     public void added(VmId vm, boolean isWanted) {
         Account account = account(vm);
@@ -146,7 +153,7 @@ public final class Ledger implements Truth {
         Account account = account(vm);
         if (isExecuting) {
             close(account);
-            if (why == GuestEvent.STARTS || why == GuestEvent.STARTED_BY_WINDOWS) {
+            if (isRestart(vm, why)) {
                 account.restarts += account.hasRun && account.isWanted ? 1 : 0;
             } else if (account.last != null && !account.last.equals(host)) {
                 account.migrations++;
@@ -157,6 +164,9 @@ public final class Ledger implements Truth {
             account.hosts.add(host);
         } else {
             account.hosts.remove(host);
+            if (why == GuestEvent.LOSES_HOST) {
+                lossListeners.forEach(listener -> listener.accept(vm, host));
+            }
             if (account.hosts.isEmpty() && account.isWanted) {
                 account.stillSince = now();
             }
@@ -176,6 +186,15 @@ public final class Ledger implements Truth {
         }
         account.wasEverHandled |= account.isHandled();
         others.forEach(other -> other.changes(change));
+    }
+
+    /** Released scenario files do not count the start action of a replicated VM. */
+    private boolean isRestart(VmId vm, GuestEvent why) {
+        return why == GuestEvent.STARTS
+                || why == GuestEvent.STARTED_BY_WINDOWS
+                || (why == GuestEvent.STARTS_AT_BOOT
+                        && world != null
+                        && !world.replication().covers(vm));
     }
 
     private boolean isSaved(VmId vm, NodeId host) {

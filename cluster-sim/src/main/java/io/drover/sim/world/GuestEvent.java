@@ -8,6 +8,7 @@ public enum GuestEvent {
     /** A slow guest is off. It was asked long before, and cannot take that back. */
     FINISHES_SHUTDOWN(Source.WORLD, "finishes its shutdown"),
     LOSES_HOST(Source.WORLD, "loses its host"),
+    SAVED_WITH_HOST(Source.WORLD, "is saved with its host"),
     /** The guest stays as it is, but no longer counts as its VM. */
     SUPERSEDED(Source.WORLD, "is superseded by its replica"),
 
@@ -19,6 +20,7 @@ public enum GuestEvent {
 
     STARTED_BY_HAND(Source.OUTSIDER, "is started by hand"),
     STARTS_AT_BOOT(Source.OUTSIDER, "starts with its host"),
+    RESTORED_AT_BOOT(Source.OUTSIDER, "is restored with its host"),
     PAUSED_BY_HAND(Source.OUTSIDER, "is paused by hand"),
     SAVED_BY_HAND(Source.OUTSIDER, "is saved by hand"),
     TURNED_OFF_BY_HAND(Source.OUTSIDER, "is turned off by hand"),

@@ -513,7 +513,7 @@ public final class Machine {
                 world.windows().hostChanged(id, false);
                 world.storage().fileServer().welcome(id);
                 world.outsider().bystanders().booted(id);
-                hypervisor.replicas().booted();
+                hypervisor.automaticActions().booted();
                 listener.booted();
             }
         });

@@ -24,8 +24,6 @@ public final class ReplicaSide {
     long backupEndsAt;
 
     private final SimHypervisor host;
-    private boolean wasRunning;
-    private boolean isStartedAtBoot;
     private long arrivedAt;
 
     /** The same moment by the host's clock, which must read the same in every survey. */
@@ -55,7 +53,7 @@ public final class ReplicaSide {
 
     /** Returns whether Hyper-V has started it by itself in the host's current boot. */
     public boolean isStartedAtBoot() {
-        return isStartedAtBoot;
+        return host.automaticActions().isStartedAtBoot(spec.id());
     }
 
     String guid() {
@@ -88,22 +86,7 @@ public final class ReplicaSide {
     }
 
     void powerLost() {
-        wasRunning |= isRunning();
-        isStartedAtBoot = false;
         isFailingOver = false;
-    }
-
-    void booted() {
-        isStartedAtBoot = role != ReplicationRole.STANDBY
-                && (startAction == StartAction.START || (startAction == StartAction.START_IF_RUNNING && wasRunning));
-        wasRunning = false;
-        Guest guest = host.guest(spec.id());
-        if (isStartedAtBoot && guest != null) {
-            var unused = host.execute(guest.spec, guest, GuestEvent.STARTS_AT_BOOT, true);
-        } else if (isStartedAtBoot) {
-            host.world.journal().note("the old copy of " + spec.id() + " starts with " + host.self);
-            host.definitions().runCopy(spec.id(), true);
-        }
     }
 
     /** Arrivals are worked out when somebody asks, so that they do not keep idle time from being skipped. */

@@ -44,6 +44,7 @@ public final class SimHypervisor {
     private final SimDefinitions definitions = new SimDefinitions(this);
     private final SimRegistrations registrations = new SimRegistrations(this, calls);
     private final SimReplicaService replicas = new SimReplicaService(this, calls);
+    private final AutomaticActions automaticActions = new AutomaticActions(this);
 
     SimHypervisor(Kernel kernel, Dice dice, Machine machine, World world) {
         this.kernel = kernel;
@@ -95,6 +96,10 @@ public final class SimHypervisor {
 
     public SimReplicaService replicas() {
         return replicas;
+    }
+
+    public AutomaticActions automaticActions() {
+        return automaticActions;
     }
 
     public SimRegistrations registrations() {
@@ -410,6 +415,7 @@ public final class SimHypervisor {
 
     /** Kills all guests at once. Saved guests survive the reboot, and so do registrations. */
     void powerLost() {
+        automaticActions.powerLost();
         replicas.powerLost();
         definitions.powerLost();
         calls.stopServiceFor(0);

@@ -150,10 +150,6 @@ public final class SimReplicaService {
         testCopies.replaceAll((side, copy) -> new TestCopy(copy.status.withState(GuestState.OFF), Long.MAX_VALUE));
     }
 
-    void booted() {
-        sides().forEach(ReplicaSide::booted);
-    }
-
     private List<ReplicaSide> sides() {
         return host.world.replication().on(host.self);
     }
