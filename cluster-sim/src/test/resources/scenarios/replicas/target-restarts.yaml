@@ -16,4 +16,4 @@ timeline:
   - {at: 120s, reboot: {node: node2}}
 until: 300s
 expect:
-  vms: {db: {node: node2, state: running, restarts: 2}}
+  vms: {db: {node: node2, state: running, restarts: 1}}

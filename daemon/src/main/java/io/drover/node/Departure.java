@@ -9,6 +9,7 @@ import io.drover.coordination.Transaction;
 import io.drover.coordination.Versioned;
 import io.drover.model.NodeId;
 import io.drover.model.TimeOrder;
+import io.drover.model.VmId;
 import io.drover.model.node.FencingState;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
@@ -215,16 +216,19 @@ final class Departure {
     }
 
     /**
-     * Records that the node has left, unless it is being fenced or has VMs assigned.
+     * Records that the node has left, unless it is being fenced or has other VMs assigned than these.
      *
      * @param incarnation the departing incarnation
+     * @param staying the VMs that go down with the host, and that no lease covers
      * @return whether this was recorded
      */
-    CompletionStage<Boolean> leave(long incarnation) {
+    CompletionStage<Boolean> leave(long incarnation, Set<VmId> staying) {
         CompletableFuture<Boolean> written = new CompletableFuture<>();
         loop.when(store.read(RecordKey.assignmentsOf(self)), (vms, failure) -> {
             boolean owesNothing = failure == null
-                    && vms.filter(found -> !found.value().byVm().isEmpty()).isEmpty();
+                    && vms.filter(found ->
+                                    !staying.containsAll(found.value().byVm().keySet()))
+                            .isEmpty();
             if (owesNothing) {
                 // A VM assigned in the meantime has not started here; the coordinator reassigns it.
                 write(incarnation, node -> node.withFencing(FencingState.LEFT, ""))

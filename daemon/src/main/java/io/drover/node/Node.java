@@ -47,6 +47,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -130,7 +131,14 @@ public final class Node {
         this.moves = new Moves(movePorts, moveHost);
         this.storageMoves = new StorageMoves(movePorts, this::changed);
         this.leave = new HostLeave(
-                self.id(), loop, store, ports.log(), this::guestsToMove, this::hasLostLease, this::changed);
+                self.id(),
+                loop,
+                store,
+                ports.log(),
+                this::guestsToMove,
+                this::mayStay,
+                this::hasLostLease,
+                this::changed);
         this.departure = new Departure(
                 self.id(),
                 loop,
@@ -259,6 +267,10 @@ public final class Node {
         return guestsInMemory().stream()
                 .filter(vm -> known == null || !known.isLeftAlone(vm))
                 .toList();
+    }
+
+    private boolean mayStay(VmId vm) {
+        return keeper != null && ports.moves().hasRegistrations() && keeper.mayBeLeftToHypervisor(vm);
     }
 
     /** A node that has not listed its guests yet has just started, and may still get a lease. */
@@ -410,7 +422,7 @@ public final class Node {
     private CompletionStage<List<VmId>> pollGuestsToMove() {
         CompletionStage<Void> polled =
                 keeper == null ? CompletableFuture.completedFuture(null) : keeper.pollNow(HostLeave.READ_LIMIT);
-        return polled.thenApply(done -> guestsToMove());
+        return polled.thenApply(done -> leave.awaited());
     }
 
     /**
@@ -468,14 +480,21 @@ public final class Node {
     private CompletionStage<Boolean> end() {
         seat.withdraw();
         moves.dropAll("the agent stops");
-        boolean isEmpty = isEmpty();
+        // What Hyper-V saves with its host needs no proof, and must not make the shutdown look like a failure.
+        Set<VmId> staying = keeper != null && leave.isLeaving()
+                ? keeper.inventory().stream()
+                        .map(GuestStatus::vm)
+                        .filter(this::mayStay)
+                        .collect(Collectors.toSet())
+                : Set.of();
+        boolean isEmpty = keeper != null && keeper.hasLooked() && staying.containsAll(guestsInMemory());
         if (keeper != null) {
             // The guard takes over the guests here. The cluster does not wait for a node that has left, so a VM
             // assigned before the departure is recorded must not start.
             keeper.close();
         }
         CompletionStage<Boolean> left =
-                isEmpty ? departure.leave(incarnation) : CompletableFuture.completedStage(false);
+                isEmpty ? departure.leave(incarnation, staying) : CompletableFuture.completedStage(false);
         ports.coordination().membership().close();
         return left;
     }

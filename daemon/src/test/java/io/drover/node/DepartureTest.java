@@ -95,32 +95,35 @@ class DepartureTest {
         records.put(RecordKey.of(SELF), JOINED);
         records.put(RecordKey.assignmentsOf(SELF), Assignments.none(SELF));
 
-        assertThat(departure.leave(INCARNATION)).isCompletedWithValue(true);
+        assertThat(departure.leave(INCARNATION, Set.of())).isCompletedWithValue(true);
 
         assertThat(fencing()).isEqualTo(FencingState.LEFT);
     }
 
     @Test
-    void nodeOnWhichTheClusterCountsForAVmIsNot() {
+    void nodeOnWhichTheClusterCountsForAVmIsNotUnlessThatGoesDownWithTheHost() {
         records.put(RecordKey.of(SELF), JOINED);
         VmRecord vm = VmRecord.added(VmSpec.of(VM, 1L << 20), DesiredState.RUNNING)
                 .assignedTo(SELF)
                 .claimedBy(SELF, INCARNATION);
         records.put(RecordKey.assignmentsOf(SELF), Assignments.none(SELF).follow(vm));
 
-        assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
+        assertThat(departure.leave(INCARNATION, Set.of())).isCompletedWithValue(false);
 
         assertThat(fencing()).isEqualTo(FencingState.CLEAR);
+
+        assertThat(departure.leave(INCARNATION, Set.of(VM))).isCompletedWithValue(true);
+        assertThat(fencing()).isEqualTo(FencingState.LEFT);
     }
 
     @Test
     void nodeThatIsBeingFencedOrHasRejoinedIsNot() {
         records.put(RecordKey.of(SELF), JOINED.joined());
-        assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
+        assertThat(departure.leave(INCARNATION, Set.of())).isCompletedWithValue(false);
         assertThat(fencing()).isEqualTo(FencingState.CLEAR);
 
         records.put(RecordKey.of(SELF), JOINED.withFencing(FencingState.FENCING, ""));
-        assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
+        assertThat(departure.leave(INCARNATION, Set.of())).isCompletedWithValue(false);
         assertThat(fencing()).isEqualTo(FencingState.FENCING);
     }
 
@@ -129,7 +132,7 @@ class DepartureTest {
         records.put(RecordKey.of(SELF), JOINED);
         records.setUnreadable(path -> path.startsWith("assignments"));
 
-        assertThat(departure.leave(INCARNATION)).isCompletedWithValue(false);
+        assertThat(departure.leave(INCARNATION, Set.of())).isCompletedWithValue(false);
 
         assertThat(fencing()).isEqualTo(FencingState.CLEAR);
     }

@@ -4,11 +4,19 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.drover.coordination.RecordKey;
 import io.drover.model.NodeId;
+import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.Operation;
+import io.drover.model.operation.OperationKind;
+import io.drover.model.operation.OperationStep;
+import io.drover.model.operation.Purpose;
+import io.drover.model.operation.StepState;
+import io.drover.model.vm.MoveKind;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -17,6 +25,7 @@ import org.junit.jupiter.api.Test;
 class HostLeaveTest {
     private static final NodeId SELF = new NodeId("a");
     private static final VmId VM = new VmId("vm1");
+    private static final VmId LOCAL = new VmId("local");
     private static final NodeRecord JOINED = NodeRecord.unseen(SELF, true).joined();
 
     private final TestLoop loop = new TestLoop();
@@ -26,7 +35,7 @@ class HostLeaveTest {
     private int changes;
     private boolean hasLostLease;
     private final HostLeave leave =
-            new HostLeave(SELF, loop, records, log, () -> guests, () -> hasLostLease, () -> changes++);
+            new HostLeave(SELF, loop, records, log, () -> guests, LOCAL::equals, () -> hasLostLease, () -> changes++);
 
     @Test
     void hostIsToldWhatIsLeftAndWhetherTheNodeIsGivenNothingAnyMore() {
@@ -57,9 +66,35 @@ class HostLeaveTest {
     }
 
     @Test
+    void hostWaitsForALocalVmOnlyUntilTheDrainOfThisShutdownHasLeftIt() {
+        guests.addAll(List.of(VM, LOCAL));
+        records.put(
+                RecordKey.of(SELF),
+                JOINED.withMode(NodeMode.LEAVING, DrainStatus.IN_PROGRESS, Optional.empty(), "", "a"));
+        OperationStep step = OperationStep.queued(LOCAL, MoveKind.RESTART, Optional.of(SELF));
+        Operation drain = Operation.begun(
+                        new OperationId("1-1"), OperationKind.DRAIN, Purpose.HOST_SHUTDOWN, Instant.EPOCH)
+                .node(SELF)
+                .steps(List.of(step))
+                .build();
+        records.put(RecordKey.of(drain.id()), drain);
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM, LOCAL), true));
+
+        OperationStep kept =
+                step.begun(SELF, Instant.EPOCH).ended(StepState.DONE, Instant.EPOCH, "", "", Optional.empty());
+        records.put(RecordKey.of(drain.id()), drain.withSteps(List.of(kept)));
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM), true));
+
+        assertThat(leave.leave(false)).isCompleted();
+        records.put(RecordKey.of(SELF), JOINED);
+        assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(VM, LOCAL), false));
+    }
+
+    @Test
     void hostThatHasLostTheClusterNeedNotWaitForIt() {
         records.setUnreachable(true);
         hasLostLease = true;
+        guests.add(LOCAL);
 
         assertThat(leave.leave(true)).isCompletedWithValue(new HostLeave.Left(List.of(), true));
     }

@@ -5,6 +5,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.text.Summaries;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
@@ -120,11 +121,22 @@ public final class Duties {
             return starting(record, guest, settings, now);
         }
         return switch (guest.state().get()) {
-            case SAVED -> Optional.of(GuestCall.of(GuestCall.Kind.RESTORE));
+            case SAVED ->
+                mayBeOldCopy(record, guest, settings)
+                        ? Optional.empty()
+                        : Optional.of(GuestCall.of(GuestCall.Kind.RESTORE));
             case RUNNING -> record.storageMove().map(Duty.MoveStorage::new);
             // A paused guest was paused deliberately: report it, but leave it alone.
             case PAUSED, OFF, INCOMING, ARRIVED, DEPARTED -> Optional.empty();
         };
+    }
+
+    /** In safe mode, the records may have missed that a prepared VM failed over while its host was down. */
+    private static boolean mayBeOldCopy(VmRecord record, LocalGuest guest, ClusterSettings settings) {
+        return record.spec().prepareReplica()
+                && guest.isLostWithHost()
+                && !guest.startable()
+                && settings.failover().mode() == FailoverPolicy.Mode.SAFE_MODE;
     }
 
     /** Returns whether the owner should keep the VM running. */
@@ -197,7 +209,8 @@ public final class Duties {
                     hasRegistrations ? off.withOutsideAct(OutsideAct.Kind.SHUT_DOWN, self, now) : off,
                     "was shut down from inside the guest or on its host, and stays off"));
         }
-        if (!settings.failover().isArmed(now)) {
+        boolean startsWithHost = guest.isLostWithHost() && settings.failover().startsWhileDisarmed(record.spec());
+        if (!settings.failover().isArmed(now) && !startsWithHost) {
             // The operator who disarmed the cluster may have turned the guest off manually.
             return Optional.empty();
         }

@@ -1,5 +1,6 @@
 package io.drover.engine.agent;
 
+import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.GuestStatus;
@@ -243,6 +244,9 @@ final class VmReconciler {
         if (vm.awaitsEnding(record.spec()) && core.isPlacedHere(vm.seenRecord()) && Duties.isToRun(record)) {
             return Optional.empty();
         }
+        if (isStoppedByHypervisor(vm, record)) {
+            return Optional.empty();
+        }
         Optional<Duty> duty = core.duties.next(
                 vm.shutdown.isOverdue() ? record.withStopForced() : record, local(vm), core.settings, core.now);
         // A guest that stalls in the middle of its shutdown keeps its time too.
@@ -253,6 +257,15 @@ final class VmReconciler {
         return waits
                 ? Optional.of(vm.shutdown.next(record, core.settings, core.isHostLeaving, core.now, vm::evaluateBy))
                 : duty;
+    }
+
+    /** Hyper-V applies its automatic stop actions while the agent still runs. The agent must not undo them. */
+    private boolean isStoppedByHypervisor(TrackedVm vm, VmRecord record) {
+        return core.isHostLeaving
+                && core.hasRegistrations
+                && core.isPlacedHere(vm.seenRecord())
+                && LeftToHypervisor.suits(record)
+                && (vm.is(GuestState.OFF) || vm.is(GuestState.SAVED));
     }
 
     /** A paused guest does not hear a request to shut down. If one resume does not help, it is turned off. */

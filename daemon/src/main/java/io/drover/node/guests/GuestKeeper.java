@@ -7,10 +7,12 @@ import io.drover.engine.agent.GuestCall;
 import io.drover.engine.agent.NodeCore;
 import io.drover.engine.agent.NodeDecision;
 import io.drover.engine.agent.NodeEvent;
+import io.drover.engine.agent.SeenVm;
 import io.drover.engine.agent.WatchedRecord;
 import io.drover.model.OperationId;
 import io.drover.model.VmId;
 import io.drover.model.node.LeaseState;
+import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.report.GuestPoll;
 import io.drover.model.report.GuestWait;
 import io.drover.model.report.HostAbilities;
@@ -395,6 +397,16 @@ public final class GuestKeeper {
     public boolean isLeftAlone(VmId vm) {
         return core.record(vm).filter(seen -> seen.record().spec().isWatched()).isPresent()
                 || core.isOutsideCluster(vm);
+    }
+
+    /** Returns whether a VM is {@linkplain LeftToHypervisor left to Hyper-V} if it cannot migrate. No lease covers it. */
+    public boolean mayBeLeftToHypervisor(VmId vm) {
+        return core.record(vm)
+                .map(SeenVm::record)
+                .filter(record -> LeftToHypervisor.suits(record)
+                        && record.spec().isUnleased()
+                        && !record.spec().isWatched())
+                .isPresent();
     }
 
     /** See {@link NodeCore#waitsFor}. */

@@ -5,9 +5,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.drover.model.OperationId;
 import io.drover.model.event.Grounds;
 import io.drover.model.settings.ClusterSettings;
+import io.drover.model.settings.FailoverPolicy;
 import io.drover.model.vm.DesiredState;
 import io.drover.model.vm.GuestState;
 import io.drover.model.vm.Phase;
+import io.drover.model.vm.ProtectionLevel;
 import io.drover.model.vm.StopRequest;
 import io.drover.model.vm.StorageMove;
 import io.drover.model.vm.StoragePlan;
@@ -114,6 +116,29 @@ class DutiesTest extends DutiesFixture {
         return duty.get() instanceof GuestCall stop && stop.isStop()
                 ? stop.grace().toString()
                 : name(duty);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "true, true, OFF, false, true",
+        "false, true, OFF, false, false",
+        "true, false, OFF, false, false",
+        "true, true, SAVED, false, true",
+        "true, true, OFF, true, false",
+        "true, true, SAVED, true, false"
+    })
+    void aPreparedVmStartsWithItsHostInADisarmedClusterButNotInSafeMode(
+            boolean isPrepared, boolean hasBooted, GuestState state, boolean isSafeMode, boolean acts) {
+        VmRecord vm =
+                ADDED.withSpec(ADDED.spec().withCare(ProtectionLevel.MOVED).withPrepareReplica(isPrepared));
+        FailoverPolicy armed = ClusterSettings.UNSTORED.failover();
+        ClusterSettings settings = ClusterSettings.UNSTORED.withFailover(
+                isSafeMode ? armed.inSafeMode("test") : armed.disarmed(Optional.empty(), "test"));
+
+        Optional<Duty> duty =
+                DUTIES.next(record(vm, phase("placed")), guest(state).lostWithHost(hasBooted), settings, NOW);
+
+        assertThat(duty.isPresent()).isEqualTo(acts);
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.drover.engine.coordinator.view.NodeStates;
 import io.drover.engine.coordinator.view.NodeView;
 import io.drover.engine.coordinator.view.Reports;
 import io.drover.model.NodeId;
+import io.drover.model.VmId;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
@@ -14,6 +15,7 @@ import io.drover.model.maintenance.DrainPolicy;
 import io.drover.model.node.DrainStatus;
 import io.drover.model.node.NodeMode;
 import io.drover.model.node.NodeRecord;
+import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.Purpose;
@@ -23,11 +25,13 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
- * Drains nodes whose hosts are shutting down. The host goes down regardless, so no VM is left behind: one that cannot
- * migrate live is restarted elsewhere, and one that fits nowhere else is shut down. Shutting down a host counts as an
+ * Drains nodes whose hosts are shutting down. The host goes down regardless, so a highly available VM that cannot
+ * migrate live is restarted elsewhere, and one that fits nowhere else is shut down. Any other VM that cannot migrate is
+ * {@linkplain LeftToHypervisor left to Hyper-V}, or shut down on QEMU. Shutting down a host counts as an
  * explicit request, so this also runs in a disarmed cluster. It takes precedence over a drain that is already running.
  */
 public final class ShutdownDrain {
@@ -69,7 +73,10 @@ public final class ShutdownDrain {
 
     private static void begin(Round round, NodeId id) {
         NodeRecord node = round.node(id).orElseThrow();
+        // A node that is still in service has only just begun this shutdown.
+        Set<VmId> left = node.mode() == NodeMode.ACTIVE ? Set.of() : LeftToHypervisor.on(id, round.operations());
         List<VmRecord> here = round.vms().on(id).stream()
+                .filter(vm -> !(left.contains(vm.id()) && LeftToHypervisor.suits(vm)))
                 .filter(vm -> isOnOrLeaving(vm, id))
                 .filter(vm ->
                         vm.stopRequest().isEmpty() && !vm.spec().isWatched() && !Reports.isKeptSaved(round.view(), vm))

@@ -193,6 +193,9 @@ public final class MoveSteps {
         if (operation.isAutomatic() && Reports.isKeptSaved(round.view(), vm)) {
             return step.ended(StepState.CANCELLED, now, "it is saved, and stays with its host", "", Optional.empty());
         }
+        if (step.kind() != MoveKind.LIVE && ShutdownRules.leavesToHypervisor(round, operation, vm)) {
+            return RestartSteps.leave(round, step, placed.owner());
+        }
         Optional<String> busy = busyWith(round, vm.id());
         boolean isOutOfTime = ShutdownRules.isOutOfTime(round, operation, busy.isPresent());
         if (busy.isPresent() && !isOutOfTime) {

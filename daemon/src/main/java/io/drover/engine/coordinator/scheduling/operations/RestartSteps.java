@@ -14,6 +14,7 @@ import io.drover.model.TimeOrder;
 import io.drover.model.event.EventKind;
 import io.drover.model.event.Reason;
 import io.drover.model.event.Severity;
+import io.drover.model.operation.LeftToHypervisor;
 import io.drover.model.operation.Operation;
 import io.drover.model.operation.OperationKind;
 import io.drover.model.operation.OperationStep;
@@ -137,7 +138,15 @@ public final class RestartSteps {
         return round.holdUp(operation, step, blocked.obstacle());
     }
 
-    /** Shuts the VM down with its host. */
+    /** Ends the step of a VM that stays on a host that shuts down. See {@link LeftToHypervisor}. */
+    static OperationStep leave(Round round, OperationStep step, NodeId owner) {
+        Instant now = round.view().now();
+        return step.by(MoveKind.RESTART)
+                .begun(owner, now)
+                .ended(StepState.DONE, now, "it cannot leave, and is left to Hyper-V", "", Optional.empty());
+    }
+
+    /** Shuts the VM down with its host, unless Hyper-V is to handle it. */
     static OperationStep shutDown(
             Round round,
             Operation operation,
@@ -146,6 +155,9 @@ public final class RestartSteps {
             NodeId owner,
             StepState end,
             String why) {
+        if (ShutdownRules.leavesToHypervisor(round, operation, vm)) {
+            return leave(round, step, owner);
+        }
         round.put(
                 vm.withStopRequest(new StopRequest(operation.id(), StopRequest.Way.URGENT))
                         .withDrainedFrom(Optional.of(owner)),

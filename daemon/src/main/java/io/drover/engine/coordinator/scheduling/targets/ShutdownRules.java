@@ -86,6 +86,18 @@ public final class ShutdownRules {
         return operation.isForShutdown() && policy(round.view()) == ShutdownPolicy.FREEZE;
     }
 
+    /** Returns whether a VM that does not migrate is left to the automatic actions of its host. QEMU has none. */
+    public static boolean leavesToHypervisor(Round round, Operation operation, VmRecord vm) {
+        return operation.isForShutdown()
+                && !vm.spec().isProtected()
+                && vm.phase()
+                        .node()
+                        .flatMap(round.view()::node)
+                        .flatMap(NodeView::report)
+                        .filter(report -> report.abilities().hasRegistrations())
+                        .isPresent();
+    }
+
     private static ShutdownPolicy policy(ClusterView view) {
         return view.settings().failover().shutdownPolicy();
     }

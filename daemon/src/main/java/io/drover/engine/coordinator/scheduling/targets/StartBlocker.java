@@ -46,7 +46,10 @@ public enum StartBlocker {
                 when(
                         vm.failed() || FailureHistory.areTooMany(vm, round.view()),
                         () -> Obstacles.restartsUsedUp(vm.id()));
-            case DISARMED -> when(!round.isArmed(), () -> Obstacles.disarmed().holding(vm.id()));
+            case DISARMED ->
+                when(
+                        !round.isArmed() && !round.view().settings().failover().startsWhileDisarmed(vm.spec()),
+                        () -> Obstacles.disarmed().holding(vm.id()));
             case NO_AUTO_START ->
                 when(vm.spec().priority() == Priority.NO_AUTO_START, () -> Obstacles.noAutoStart(vm.id()));
             // That follows from the blockers of other VMs.
