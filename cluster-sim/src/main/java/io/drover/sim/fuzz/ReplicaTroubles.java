@@ -60,6 +60,10 @@ final class ReplicaTroubles {
     long generate() {
         NodeId first = chance.nodes().get(0);
         NodeId second = chance.nodes().get(1);
+        Dice orderly = dice.of("shutdowns");
+        if (orderly.chance(0.2)) {
+            return shutdowns(orderly);
+        }
         long end = loss(first, second, dice.between(8 * SECOND, 20 * SECOND));
         if (dice.chance(0.12)) {
             moments.add(at(end, new Act.Power(first, true)));
@@ -68,6 +72,29 @@ final class ReplicaTroubles {
             return loss(second, first, reversedAt + dice.between(0, 20 * SECOND));
         }
         return end;
+    }
+
+    /** The nodes reboot, are shut down by a UPS, or lose their power, in any order. Some stay off. */
+    private long shutdowns(Dice orderly) {
+        long at = orderly.between(8 * SECOND, 20 * SECOND);
+        if (orderly.chance(0.4)) {
+            moments.add(at(at, new Act.Disarm(Optional.empty(), "planned work")));
+        }
+        List<NodeId> nodes = new ArrayList<>(chance.nodes());
+        for (long left = orderly.between(1, nodes.size()); left > 0; left--) {
+            NodeId node = nodes.remove(orderly.below(nodes.size()));
+            at += orderly.between(0, 40 * SECOND);
+            Act end = switch (orderly.below(3)) {
+                case 0 -> new Act.Reboot(node);
+                case 1 -> new Act.Shutdown(node);
+                default -> new Act.Power(node, false);
+            };
+            moments.add(at(at, end));
+            if (orderly.chance(0.6)) {
+                moments.add(at(at + orderly.between(30 * SECOND, 60 * SECOND), new Act.Power(node, true)));
+            }
+        }
+        return at + 60 * SECOND + LONGEST_BOOT;
     }
 
     private long loss(NodeId old, NodeId target, long begin) {
